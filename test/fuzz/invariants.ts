@@ -15,6 +15,7 @@ import { getQuickFixes } from '../../server/src/core/editor/quick-fix.ts'
 import { prepareRename } from '../../server/src/core/editor/rename/rename.ts'
 import { getSemanticTokens } from '../../server/src/core/editor/semantic-tokens.ts'
 import { getSignatureHelp } from '../../server/src/core/editor/signature-help.ts'
+import { listFixes } from '../../server/src/core/findings/finding.ts'
 import { collectSafeFixEdits } from '../../server/src/core/findings/safe-fixes.ts'
 import { serializeBaseline } from '../../server/src/core/findings/stored/baseline.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
@@ -198,7 +199,7 @@ function checkFixes(files: FuzzInput, initialSnapshot: Snapshot, faults: Faults)
     filesByPath = new Map([...filesByPath, ...changed.map(file => [file.path, file] as const)])
     snapshot = analyzeFromScratch([...filesByPath.values()])
   }
-  const rules = snapshot.findings.filter(finding => finding.fixes().some(({ safe }) => safe)).map(({ rule }) => rule)
+  const rules = snapshot.findings.filter(finding => listFixes(finding).some(({ safe }) => safe)).map(({ rule }) => rule)
   faults.add(`fixes do not settle: ${[...new Set(rules)].join()}`)
 }
 

@@ -1,4 +1,5 @@
 /** The extension does not install the command line, so its messages name its own commands and views. */
+
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { renderChangeMarkdown } from '../../server/src/core/change-review/change-markdown.ts'
@@ -6,7 +7,7 @@ import { buildChangeReport } from '../../server/src/core/change-review/change-re
 import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
 import { renderFindingHovers, renderWholeFinding } from '../../server/src/core/editor/finding-hover.ts'
 import type { Finding } from '../../server/src/core/findings/finding.ts'
-import { formatMessage } from '../../server/src/core/findings/finding.ts'
+import { formatMessage, listFixes } from '../../server/src/core/findings/finding.ts'
 import { nameCommand } from '../../server/src/core/format/commands.ts'
 import { adaptToSketch, namePlan, renderOn, renderText, text } from '../../server/src/core/format/text.ts'
 import { knownErrors } from '../../server/src/core/help/errors/tables/all-errors.ts'
@@ -40,7 +41,7 @@ function showFinding(snapshot: Snapshot, finding: Finding): unknown {
   return [
     finding.headline,
     finding.related.map(({ message }) => message),
-    finding.fixes().map(({ title }) => title),
+    listFixes(finding).map(({ title }) => title),
     formatMessage(finding, 'editor'),
     renderFindingHovers(snapshot, [finding], undefined, title => `[${title}]`),
     renderWholeFinding(snapshot, finding),

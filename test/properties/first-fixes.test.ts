@@ -2,8 +2,10 @@
  * Applies the first fix of every rule's examples, and tests that it leads to no further finding of any severity about
  * the same setting. Unlike in `fixes.test.ts`, a finding that the fixed one had superseded counts too.
  */
+
 import { expect, test } from 'vitest'
 import type { FindingOccurrence } from '../../server/src/core/findings/finding.ts'
+import { listFixes } from '../../server/src/core/findings/finding.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { applyEdits, type TextEdit } from '../../server/src/core/source/text-edit.ts'
@@ -61,7 +63,7 @@ function listFurtherFindings(rule: string, example: string): readonly FindingOcc
   const before = listOccurrences(fixture, fixture.files)
 
   return before.flatMap(fixed => {
-    const edits = fixed.rule === rule ? fixed.fixes()[0]?.edits : undefined
+    const edits = fixed.rule === rule ? listFixes(fixed)[0]?.edits : undefined
     if (!edits) return []
 
     const files = new Map(fixture.files.map(file => [file.path, file]))

@@ -2,7 +2,9 @@
  * Checks fixes for side effects. Each fix is applied alone and the workspace is analyzed again, which must produce no
  * new error or warning. A safe fix must also converge in one pass.
  */
+
 import type { Finding } from '../../server/src/core/findings/finding.ts'
+import { listFixes } from '../../server/src/core/findings/finding.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { Fix } from '../../server/src/core/rules/rule.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
@@ -38,7 +40,7 @@ export function findFixProblems(fixture: Fixture, ruleOrGroup = ''): readonly st
     const count = (countsByRule.get(finding.rule) ?? 0) + 1
     countsByRule.set(finding.rule, count)
     if (count > maxFindingsPerRule) return []
-    return finding.fixes().flatMap(fix => {
+    return listFixes(finding).flatMap(fix => {
       const problems = tryFix(workspace, before, finding, fix)
       return problems.map(problem => `${finding.rule} "${fix.title}": ${problem}`)
     })
@@ -116,7 +118,7 @@ function wasHiddenBy({ rule: id }: Finding, { rule: fixed }: Finding): boolean {
 function checkConvergence({ id, rule }: Finding, fix: Fix, after: Snapshot): readonly string[] {
   const remaining = after.findings.find(finding => finding.id === id)
   if (!remaining) return []
-  const isOfferedAgain = remaining.fixes().some(({ safe, title }) => safe && title === fix.title)
+  const isOfferedAgain = listFixes(remaining).some(({ safe, title }) => safe && title === fix.title)
   return isOfferedAgain ? [`is offered again after it was applied (${rule})`] : []
 }
 

@@ -1,5 +1,6 @@
 /** Compares what a rule's fix writes with what its examples say, so that a wrong value cannot pass as a fix. */
 
+import { listFixes } from '../../server/src/core/findings/finding.ts'
 import { applyExampleEdit, type FixedEdit } from '../../server/src/core/rules/example-edit.ts'
 import type { AnyRule, Fix } from '../../server/src/core/rules/rule.ts'
 import { getSpanKey } from '../../server/src/core/source/span.ts'
@@ -41,7 +42,9 @@ const readTexts = ({ files }: Fixture): Texts => new Map(files.map(({ path, text
 /** Applies the first fix of each finding of the rule. Returns undefined if none has a fix. */
 function applyFirstFixes(id: string, example: string) {
   const fixture = parseUnmarked(example)
-  const fixes = analyzeFixture(fixture).findings.flatMap(({ rule, fixes }) => (rule === id ? (fixes()[0] ?? []) : []))
+  const fixes = analyzeFixture(fixture).findings.flatMap(({ rule, fixes }) =>
+    rule === id ? (listFixes({ fixes })[0] ?? []) : [],
+  )
   if (fixes.length === 0) return undefined
 
   // Several findings may share one fix.

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest'
 import { canNodesCommunicate } from '../../server/src/core/analysis/network/coordinator-groups.ts'
 import { noFailure } from '../../server/src/core/analysis/network/reachability.ts'
+import { listFixes } from '../../server/src/core/findings/finding.ts'
 import { buildStandaloneMesh } from '../../server/src/core/model/mesh/standalone-meshes.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { AnyRule } from '../../server/src/core/rules/rule.ts'
@@ -52,7 +53,7 @@ function listLossesOfExample(id: string, text: string): readonly string[] {
   const fixture = parseFixture(text)
   return analyzeFixture(fixture)
     .findings.filter(({ rule }) => rule === id)
-    .flatMap(finding => finding.fixes().slice(0, 1))
+    .flatMap(finding => listFixes(finding).slice(0, 1))
     .flatMap(({ title, edits }) => listLostContacts(fixture, edits).map(contact => `${title}: ${contact}`))
 }
 

@@ -5,7 +5,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { formatMessage } from '../../server/src/core/findings/finding.ts'
+import { formatMessage, listFixes } from '../../server/src/core/findings/finding.ts'
 import { collectSafeFixEdits } from '../../server/src/core/findings/safe-fixes.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import type { Span } from '../../server/src/core/source/span.ts'
@@ -130,7 +130,7 @@ test('a corrupted file yields valid spans and fixes that converge', () => {
           finding.rule,
         ).toBe(true)
         expect(formatMessage(finding)).not.toMatch(/undefined|NaN|\[object/)
-        for (const fix of finding.fixes())
+        for (const fix of listFixes(finding))
           expect(
             fix.edits.every(({ span }) => isWithinFile(span)),
             `${finding.rule}: ${fix.title}`,

@@ -3,7 +3,7 @@
  */
 
 import { memoizeByText } from '../../server/src/core/cache/lru-cache.ts'
-import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
+import { expandOccurrences, listFixes } from '../../server/src/core/findings/finding.ts'
 import { renderText } from '../../server/src/core/format/text.ts'
 import { parseProse } from '../../server/src/core/help/page-blocks.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
@@ -198,7 +198,7 @@ function checkFixesInExample(id: string, example: string): string[] {
   const snapshot = analyzeExample(example)
   const before = getRuleFindings(id, snapshot)
   return before.flatMap(finding =>
-    finding.fixes().flatMap(({ title, edits, safe }) => {
+    listFixes(finding).flatMap(({ title, edits, safe }) => {
       const after = analyzeFixture(applyEditsToFixture(fixture, edits))
       return [
         edits.length > 0 ? '' : 'it edits nothing',

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { reviewRevisions } from '../../server/src/core/change-review/review-revisions.ts'
 import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
-import { isErrorOrWarning } from '../../server/src/core/findings/finding.ts'
+import { isErrorOrWarning, listFixes } from '../../server/src/core/findings/finding.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { buildSnapshot, describeFinding } from '../support/check.ts'
@@ -14,7 +14,7 @@ import { sampleNames } from '../support/sample-names.ts'
 
 function listObjections(fixture: Fixture): readonly string[] {
   const before = buildSnapshot(fixture)
-  const fixes = before.findings.flatMap(finding => finding.requireFixes('safe').filter(({ safe }) => safe))
+  const fixes = before.findings.flatMap(finding => listFixes(finding, 'safe').filter(({ safe }) => safe))
   return fixes.flatMap(({ title, edits }) => {
     const files = fixture.files.map(file => ({ ...file, text: applyEdits(file, edits) }))
     const after = buildSnapshot({ ...fixture, files })

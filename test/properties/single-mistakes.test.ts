@@ -6,7 +6,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { isErrorOrWarning } from '../../server/src/core/findings/finding.ts'
+import { isErrorOrWarning, listFixes } from '../../server/src/core/findings/finding.ts'
 import { foldConsequences } from '../../server/src/core/findings/views/consequences.ts'
 import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
@@ -69,7 +69,7 @@ describe.each(Object.entries(workspaces))('%s', (_, read) => {
       )
       const actual = added.map(({ rule, span, fixes }) => {
         const isOnLine = span.file.path === path && offsetToPosition(span.file, span.start).line === index
-        return isOnLine && applyEdits(file, fixes()[0]?.edits ?? []) === text ? 'restored' : rule
+        return isOnLine && applyEdits(file, listFixes({ fixes })[0]?.edits ?? []) === text ? 'restored' : rule
       })
       workspace.apply({ set: [{ path, text }] })
       return actual.length === 0 || actual.join() === 'restored'

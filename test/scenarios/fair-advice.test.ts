@@ -1,5 +1,7 @@
 /** Documented setups get no complaint, and a help neither blames right lines nor hides the finding that it leads to. */
+
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../server/src/core/findings/finding.ts'
 import { getFindings } from '../support/check.ts'
 import { runCommand } from '../unit/cli/run-command.ts'
 
@@ -70,13 +72,13 @@ network: { underlayMtu: 1300 }
   ])('the help for a smaller MTU on %s mentions IPv6: %s', (addresses, hasIpv6) => {
     const [finding] = getFindings('mtu/above-underlay', writeTunnel(addresses, 1420))
     expect(finding!.help.includes('IPv6 needs an MTU of at least 1280')).toBe(hasIpv6)
-    expect(finding!.fixes()).toHaveLength(hasIpv6 ? 0 : 1)
+    expect(listFixes(finding!)).toHaveLength(hasIpv6 ? 0 : 1)
   })
 
   test('the help for a lost IPv6 address does not lead back to a larger MTU', () => {
     const [finding] = getFindings('mtu/loses-ipv6', writeTunnel('10.20.1.11/24, fd00::1/64', 1240))
     expect(finding!.help).toMatch(/^Remove the IPv6 address/)
-    expect(finding!.fixes()).toEqual([])
+    expect(listFixes(finding!)).toEqual([])
   })
 })
 

@@ -2,10 +2,11 @@
  * Test helpers that analyze a fixture and compare the findings with its marks. Tests use these instead of the workspace
  * API, so that an API change affects only this file.
  */
+
 import { expect } from 'vitest'
 import { reviewRevisions } from '../../server/src/core/change-review/review-revisions.ts'
 import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
-import { expandOccurrences, type Finding, formatMessage } from '../../server/src/core/findings/finding.ts'
+import { expandOccurrences, type Finding, formatMessage, listFixes } from '../../server/src/core/findings/finding.ts'
 import { getLineStarts, getLineText, offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { internalErrorRuleId } from '../../server/src/core/workspace/internal-error-findings.ts'
@@ -89,7 +90,7 @@ export function checkFix(rule: string, before: string, after: string): void {
   const fixture = parseFixture(before)
   const findings = analyzeFixture(fixture).findings.filter(finding => finding.rule === rule)
   expect(findings.map(describeFinding), `one finding of ${rule}`).toHaveLength(1)
-  const fix = findings[0]!.fixes()[0]
+  const fix = listFixes(findings[0]!)[0]
   expect(fix, `a fix of ${rule}`).toBeDefined()
   const expected = parseFixture(after)
   const fixed = fixture.files.map(file => ({ path: file.path, text: applyEdits(file, fix!.edits) }))
@@ -132,7 +133,7 @@ export function matchesMark(mark: Mark, finding: Finding): boolean {
     mark.column === location.column &&
     mark.length === location.length &&
     (mark.messagePart === undefined || formatMessage(finding).includes(mark.messagePart)) &&
-    (!mark.hasFix || finding.fixes().length > 0)
+    (!mark.hasFix || listFixes(finding).length > 0)
   )
 }
 

@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import type { Finding } from '../../server/src/core/findings/finding.ts'
+import { listFixes } from '../../server/src/core/findings/finding.ts'
 import { removeByteOrderMark } from '../../server/src/core/source/file-encoding.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { derivePublicKey } from '../../server/src/core/syntax/wireguard/keys.ts'
@@ -156,7 +157,7 @@ export const listNetworkFindings = ({ findings }: Snapshot): readonly Finding[] 
   )
 
 export function applyFirstFix(files: Files, finding: Pick<Finding, 'fixes'>): Files {
-  const edits = finding.fixes()[0]?.edits ?? []
+  const edits = listFixes(finding)[0]?.edits ?? []
   return new Map([...files].map(([path, text]) => [path, applyEdits({ path, text }, edits)]))
 }
 

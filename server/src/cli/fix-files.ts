@@ -2,7 +2,8 @@
 
 import { groupBy } from '../core/collections/group-by.ts'
 import { unique } from '../core/collections/lists.ts'
-import { expandOccurrences, type Finding } from '../core/findings/finding.ts'
+import { finishedTask } from '../core/control-flow/task.ts'
+import { expandOccurrences, type Finding, listFixes } from '../core/findings/finding.ts'
 import { collectSafeFixEdits } from '../core/findings/safe-fixes.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import type { Fix } from '../core/rules/rule.ts'
@@ -150,13 +151,13 @@ function fixInMemory(
 /** Returns safe fixes that do not overlap, at most one for each occurrence of a finding. */
 function selectSafeFixes(findings: readonly Finding[], canEdit: (file: SourceFile) => boolean): readonly Fix[] {
   const candidates = findings.flatMap(expandOccurrences).flatMap(finding => {
-    const fix = finding
-      .requireFixes('safe')
-      .find(({ safe, edits }) => safe && edits.every(({ span }) => canEdit(span.file)))
-    return fix ? { ...finding, fixes: () => [fix], requireFixes: () => [fix] } : []
+    const fix = listFixes(finding, 'safe').find(
+      ({ safe, edits }) => safe && edits.every(({ span }) => canEdit(span.file)),
+    )
+    return fix ? { ...finding, fixes: () => finishedTask([fix]) } : []
   })
   const accepted = new Set(collectSafeFixEdits(candidates))
-  return unique(candidates.flatMap(({ fixes }) => fixes())).filter(({ edits }) =>
+  return unique(candidates.flatMap(finding => listFixes(finding))).filter(({ edits }) =>
     edits.some(edit => accepted.has(edit)),
   )
 }

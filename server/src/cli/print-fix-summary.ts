@@ -1,6 +1,7 @@
 /** The last lines of `foretell check`: what `--fix` did, or what it could do. */
 
 import type { Finding } from '../core/findings/finding.ts'
+import { listFixes } from '../core/findings/finding.ts'
 import { hasSafeFix } from '../core/findings/safe-fixes.ts'
 import { foldConsequences } from '../core/findings/views/consequences.ts'
 import { escapeControlCharacters, quoteShellWord } from '../core/format/escape.ts'
@@ -40,7 +41,7 @@ function describeUndeployedCheck(findings: readonly Finding[], { request, snapsh
 
 /** Says what `--fix` applied, and how many of the remaining findings have a fix that it did not apply. */
 function summarizeFixes(fixCount: number, unwritten: number, remaining: readonly Finding[]): readonly string[] {
-  const unsafe = remaining.filter(finding => finding.fixes().length > 0).length - unwritten
+  const unsafe = remaining.filter(finding => listFixes(finding).length > 0).length - unwritten
   return [
     fixCount === 0 ? 'Nothing was changed.' : `Applied ${pluralize(fixCount, 'fix', 'fixes')}.`,
     ...(unwritten > 0 ? [`The automatic fix for ${pluralize(unwritten, 'finding')} could not be applied.`] : []),

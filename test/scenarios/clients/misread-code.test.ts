@@ -1,6 +1,7 @@
 /** Tests the code that asks more of a cluster than its literals show, and so must not pass the outage check. */
 
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
 import { isIrrelevantFile } from '../../../server/src/core/syntax/file-kind.ts'
 import { unwrap } from '../../support/unwrap.ts'
@@ -87,7 +88,9 @@ describe('a constant in a query', () => {
 
   test('is not overwritten by a fix', () => {
     const { findings } = load(schema + python('NAME = "nmae"\nsession.execute("SELECT " + NAME + " FROM users")'))
-    expect(findings.filter(({ rule }) => rule === 'client/query-rejected').map(({ fixes }) => fixes())).toEqual([[]])
+    expect(findings.filter(({ rule }) => rule === 'client/query-rejected').map(finding => listFixes(finding))).toEqual([
+      [],
+    ])
   })
 })
 

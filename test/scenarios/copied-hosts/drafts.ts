@@ -1,6 +1,6 @@
 /** Drafts of one cluster in which some lines are still those of the first host. */
 
-import { type Finding, isErrorOrWarning } from '../../../server/src/core/findings/finding.ts'
+import { type Finding, isErrorOrWarning, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { buildTracedSnapshot } from '../../support/check.ts'
 import { createHosts, type Host, writeHostFiles, writeSchema } from '../../support/copied-hosts.ts'
@@ -53,6 +53,6 @@ export const listCauses = (files: Files): readonly Finding[] =>
 export const listHeadlines = (files: Files): readonly string[] => listCauses(files).map(({ headline }) => headline)
 
 export function applyFirstFix(files: Files): Files {
-  const { edits } = listCauses(files)[0]!.fixes()[0]!
+  const { edits } = listFixes(listCauses(files)[0]!)[0]!
   return { ...files, ...Object.fromEntries(edits.map(({ span: { file } }) => [file.path, applyEdits(file, edits)])) }
 }

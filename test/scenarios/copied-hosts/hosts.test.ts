@@ -1,7 +1,7 @@
 /** Someone writes one host, copies its folder, and edits the copies. */
 
 import { describe, expect, test } from 'vitest'
-import { formatHelp } from '../../../server/src/core/findings/finding.ts'
+import { formatHelp, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { completeCluster } from '../../../server/src/core/model/cluster/complete-cluster.ts'
 import { createHosts } from '../../support/copied-hosts.ts'
 import { printOnFixture, runOnFixture } from '../../support/run-fixture.ts'
@@ -101,7 +101,7 @@ describe('the edited line shows what the user means', () => {
     expect(formatHelp(copy!)).toMatch(
       /^Set listen_address to the address of far2\. A quick fix can then change rpc_address and Address/,
     )
-    expect([copy!.fixes(), others]).toEqual([[], []])
+    expect([listFixes(copy!), others]).toEqual([[], []])
   })
 
   test.each([

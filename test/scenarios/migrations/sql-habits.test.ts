@@ -1,5 +1,7 @@
 /** Tests the reasons and fixes for SQL in a migration, and the rule for an invalid primary key. */
+
 import { expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { wordFinding } from '../../support/worded-finding.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'
 import { applyEachFix, findAll, listProblems } from '../../unit/rules/rule-results.ts'
@@ -50,7 +52,7 @@ test.each([
   ['CREATE SEQUENCE numbers;', 'a kind of object'],
 ])('%s has no fix', (statement, reason) => {
   const errors = findAll(write(statement)).filter(({ severity }) => severity === 'error')
-  expect(errors.map(wordFinding).map(({ message, fixes }) => [message, fixes()])).toEqual([
+  expect(errors.map(wordFinding).map(({ message, fixes }) => [message, listFixes({ fixes })])).toEqual([
     [expect.stringContaining(reason), []],
   ])
 })

@@ -1,5 +1,7 @@
 /** Tests WireGuard files without their keys, default routes on gateways, and slow keepalives. */
+
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../support/check.ts'
 import { checkFixture, printOnFixture, runOnFixture } from '../../support/run-fixture.ts'
 
@@ -36,7 +38,7 @@ test.each([
   const hub = createGateway(1, '10.20.2.0/24').replace(/Endpoint.*\n/, '')
   const spoke = `${createGateway(2, '10.20.1.0/24')}PersistentKeepalive = ${seconds}\n`
   const findings = getFindings('mesh/slow-keepalive', hub + spoke)
-  expect(findings.map(finding => [finding.severity, finding.fixes()[0]!.safe])).toEqual([[severity, false]])
+  expect(findings.map(finding => [finding.severity, listFixes(finding)[0]!.safe])).toEqual([[severity, false]])
 })
 
 describe('a mesh without its keys', () => {

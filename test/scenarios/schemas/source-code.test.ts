@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { isRelevantSource } from '../../../server/src/core/syntax/file-kind.ts'
@@ -57,7 +58,7 @@ test.each(
     // An escaped quote is not part of the range.
     const start = file.text.indexOf("'nord") + Number(file.text.includes("\\'nord"))
     expect(offsetToPosition(finding.span.file, finding.span.start)).toEqual(offsetToPosition(file, start))
-    for (const { safe, edits } of findings.flatMap(({ fixes }) => fixes()))
+    for (const { safe, edits } of findings.flatMap(finding => listFixes(finding)))
       expect([safe, applyEdits(file, edits)]).toEqual([false, text])
   },
 )

@@ -1,5 +1,7 @@
 /** Tests the discovery of CQL in `.sql` and `.txt` files, and in the output of DESCRIBE FULL SCHEMA. */
+
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import {
   analyzeWithCluster,
   createKeyspace,
@@ -149,7 +151,9 @@ describe('a schema dump', () => {
   test('is still checked for weak replication, without a fix', () => {
     const snapshot = analyzeWithCluster({ 'dump.cql': dump + formatDumpedKeyspace('logs', simpleStrategy(1)) })
     expect(listProblems(snapshot)).toEqual(['replication/single-copy dump.cql'])
-    expect(snapshot.findings.flatMap(({ fixes, span }) => (span.file.path === 'dump.cql' ? fixes() : []))).toEqual([])
+    expect(
+      snapshot.findings.flatMap(({ fixes, span }) => (span.file.path === 'dump.cql' ? listFixes({ fixes }) : [])),
+    ).toEqual([])
   })
 
   test('is not confused with a script that creates system_auth by mistake', () => {

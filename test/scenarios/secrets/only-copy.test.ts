@@ -1,5 +1,7 @@
 /** Tests that no fix deletes the only copy of a secret. */
+
 import { expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 
 const [first, second] = [1, 4].map(number => `foretellExampleKeyOfDb${number}///////////////////A=`)
@@ -10,7 +12,7 @@ function listFixTitles(files: Readonly<Record<string, string>>, rule: string): r
   const workspace = createWorkspace()
   workspace.apply({ set: Object.entries(files).map(([path, text]) => ({ path, text })) })
   const finding = workspace.snapshot().findings.find(other => other.rule === rule)
-  return finding!.fixes().map(({ title }) => title)
+  return listFixes(finding!).map(({ title }) => title)
 }
 
 test('a key in a configuration file has no fix', () => {

@@ -2,12 +2,13 @@
  * Tests that no private key, preshared key or password in the input appears in any output: messages, related
  * locations, fixes, hovers, lists, reports or the model.
  */
+
 import { describe, expect, test } from 'vitest'
 import { getCompletions } from '../../../server/src/core/editor/completion.ts'
 import { getDocumentSymbols } from '../../../server/src/core/editor/document-symbols.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { getInlayHints } from '../../../server/src/core/editor/inlay-hints.ts'
-import { formatMessage } from '../../../server/src/core/findings/finding.ts'
+import { formatMessage, listFixes } from '../../../server/src/core/findings/finding.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
@@ -37,7 +38,7 @@ function* collectOutputs(snapshot: Snapshot): Generator<string> {
     yield formatMessage(finding)
     for (const { message } of finding.related) yield message
     yield finding.entities.join()
-    for (const { title, edits } of finding.fixes()) yield [title, ...edits.map(({ newText }) => newText)].join('\n')
+    for (const { title, edits } of listFixes(finding)) yield [title, ...edits.map(({ newText }) => newText)].join('\n')
   }
   const omitSpans = (key: string, value: unknown) =>
     /span|^at$|^file$|^replace$|^from$/i.test(key) ? undefined : value

@@ -1,6 +1,8 @@
 /** Tests that a review sees a mesh by host, and says how to apply an edit of its tunnels. */
+
 import { describe, expect, test } from 'vitest'
 import { groupBy } from '../../../server/src/core/collections/group-by.ts'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { derivePublicKey } from '../../../server/src/core/syntax/wireguard/keys.ts'
 import { reviewFixture, reviewReplacement } from './review-fixture.ts'
@@ -43,7 +45,7 @@ const replaceFirst = (host: Host): readonly Host[] => [host, db2, db3, db4]
 
 /** Returns the fix of the finding, with the new text of each file that it edits. */
 function applyFix({ report }: ReturnType<typeof review>, rule: string) {
-  const fixes = report.added.filter(finding => finding.rule === rule).flatMap(finding => finding.fixes())
+  const fixes = report.added.filter(finding => finding.rule === rule).flatMap(finding => listFixes(finding))
   expect(fixes).toHaveLength(1)
   const { title, safe, edits } = fixes[0]!
   const texts = [...groupBy(edits, ({ span }) => span.file)].map(
@@ -194,7 +196,7 @@ describe('a retired host', () => {
     const { report } = reviewFixture(`#- cluster: 1x4\n${mesh}#- edit\n#- removed: dc1/db4\n`)
     const findings = report.added.filter(({ rule }) => rule === 'change/route-removed')
     expect(findings).not.toEqual([])
-    expect(findings.flatMap(finding => finding.fixes())).toEqual([])
+    expect(findings.flatMap(finding => listFixes(finding))).toEqual([])
   })
 
   test('is not a node that only loses its WireGuard file', () => {

@@ -1,5 +1,7 @@
 /** Tests that the advice and the fixes of the change rules fit the edit and the cluster. */
+
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { getFindings } from '../../support/check.ts'
 import { reviewFixture } from './review-fixture.ts'
@@ -56,7 +58,7 @@ test.each([
 ])('replaces seed %s when its node moves to %s', (seed, address, newSeed) => {
   const fixture = `#- cluster: 1x3\n${patchAll(seeds(`10.20.1.11, ${seed}, 10.20.9.9`))}#- edit
 #- dc1/db3/cassandra.yaml (patch)\nlisten_address: "${address}"\nrpc_address: "${address}"\n`
-  const edits = getFindings('change/address-moved', fixture)[0]?.fixes()[0]?.edits
+  const edits = listFixes(getFindings('change/address-moved', fixture)[0]!)[0]?.edits
   expect(edits?.map(({ span, newText }) => [getSpanText(span), newText])).toEqual(Array(3).fill([seed, newSeed]))
 })
 

@@ -1,6 +1,8 @@
 /** How saved output joins the files. */
+
 import { describe, expect, test } from 'vitest'
 import type { CheckReport } from '../../../server/src/cli/print-json.ts'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import type { NodesReport } from '../../../server/src/core/reports/nodes-report.ts'
 import {
   createRunningNodes,
@@ -180,6 +182,6 @@ describe('joining output to files', () => {
   test('no fix edits saved output', () => {
     const { findings } = takeSnapshot(save(healthy, { shop: 'dc1=1', carts: 'DC1=3' })['cluster.txt'])
     expect(findings.map(({ rule }) => rule)).toContain('replication/unknown-datacenter')
-    expect(findings.flatMap(({ fixes }) => fixes())).toEqual([])
+    expect(findings.flatMap(finding => listFixes(finding))).toEqual([])
   })
 })

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { hasKnownNodes } from '../../../server/src/core/model/cluster/cluster.ts'
 import { listSimulatedClusters } from '../../../server/src/core/model/cluster/complete-cluster.ts'
 import { buildClusterMaps } from '../../../server/src/core/reports/cluster-map.ts'
@@ -315,7 +316,7 @@ describe('findings', () => {
     const [finding, ...others] = load(weak).findings
     expect(others).toEqual([])
     expect(finding!.span.file.text.slice(finding!.span.start, finding!.span.end)).toBe('2')
-    expect(finding!.fixes().flatMap(({ edits }) => edits.map(({ newText }) => newText))).toEqual(['3', '3'])
+    expect(listFixes(finding!).flatMap(({ edits }) => edits.map(({ newText }) => newText))).toEqual(['3', '3'])
     const { text } = await run('check', weak)
     expect(text).toContain('Make sure that oslo and bergen each have at least 3 nodes. New replicas are empty')
     expect(text).toContain('foretell plan change-factor')

@@ -1,6 +1,7 @@
 /** Tests for when deploy/undefined-variable reports a variable, and when the variable may have another source. */
+
 import { expect, test } from 'vitest'
-import { formatMessage } from '../../../server/src/core/findings/finding.ts'
+import { formatMessage, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import {
   beforeTemplate,
@@ -89,9 +90,7 @@ test.each<readonly [string, ProjectFiles]>([
 })
 
 function listFixedTexts(changes: ProjectFiles): readonly string[] {
-  return findUndefined(changes)[0]!
-    .fixes()
-    .map(({ edits }) => applyEdits(edits[0]!.span.file, edits))
+  return listFixes(findUndefined(changes)[0]!).map(({ edits }) => applyEdits(edits[0]!.span.file, edits))
 }
 
 test('offers to change either spelling if no host has the variable', () => {

@@ -1,5 +1,7 @@
 /** The rules for containers, on variants of each mistake and on similar files that are correct. */
+
 import { expect, it } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { buildSnapshot, checkFix, getFindings } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { cassOperator, compose, describeRule, type Fields, k8ssandra, manifest } from './container-fixtures.ts'
@@ -359,7 +361,7 @@ it.each(['3.11', '4.0', '4.1', '5.0'])('the cassandra.yaml of the Bitnami image 
 
 it('a Service as the seed is replaced with the names of its first pods', () => {
   const [finding] = getFindings('seeds/every-node-a-seed', manifest({ seeds: 'db.shop', spec: { replicas: 4 } }))
-  expect(finding!.fixes()[0]!.title).toBe(
+  expect(listFixes(finding!)[0]!.title).toBe(
     'Keep only db-0.db.shop and db-1.db.shop as seeds (streams no data to a node that has joined)',
   )
 })

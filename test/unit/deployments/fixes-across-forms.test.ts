@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { getSuppressionAction } from '../../../server/src/core/editor/quick-fix.ts'
-import { expandOccurrences } from '../../../server/src/core/findings/finding.ts'
+import { expandOccurrences, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { allRules } from '../../../server/src/core/rules/all-rules.ts'
 import { applyEdits, type TextEdit } from '../../../server/src/core/source/text-edit.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
@@ -48,7 +48,7 @@ describe.each(Object.entries(exampleForms))('%s', (name, toForm) => {
     const fixedRules = new Set<string>()
     const problems = cases.flatMap(({ id, fixture, snapshot }) => {
       const findings = snapshot.findings.filter(({ rule }) => rule === id)
-      const fixes = findings.flatMap(finding => finding.fixes())
+      const fixes = findings.flatMap(finding => listFixes(finding))
       if (fixes.length === 0) return []
       fixedRules.add(id)
       const count = listOccurrences(snapshot, id).length

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { getSuppressionAction } from '../../../server/src/core/editor/quick-fix.ts'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { mayConcernClusterOrMesh } from '../../../server/src/core/syntax/deployment-candidates.ts'
 import { listNamedPaths } from '../../../server/src/core/syntax/named-files.ts'
@@ -99,7 +100,7 @@ replicaCount: 7
     const file = fixture.files[0]!
     const snapshot = buildSnapshot(fixture)
     const finding = snapshot.findings.find(({ rule }) => rule === 'disk/auto-snapshot-off')!
-    expect(applyEdits(file, finding.fixes()[0]!.edits)).toBe(file.text.replace('false', 'true'))
+    expect(applyEdits(file, listFixes(finding)[0]!.edits)).toBe(file.text.replace('false', 'true'))
     const action = getSuppressionAction(snapshot, file.path, [finding])
     const { findings } = snapshot.withTexts(new Map([[file.path, applyEdits(file, action!.edits)]]))
     expect(findings.map(({ rule }) => rule)).not.toContain(finding.rule)

@@ -3,7 +3,7 @@
 import { diffLines } from 'diff'
 import { describe, expect, test } from 'vitest'
 import { getQuickFixes } from '../../../server/src/core/editor/quick-fix.ts'
-import { expandOccurrences } from '../../../server/src/core/findings/finding.ts'
+import { expandOccurrences, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { collectSafeFixEdits } from '../../../server/src/core/findings/safe-fixes.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { buildSnapshot } from '../../support/check.ts'
@@ -14,7 +14,7 @@ function diffFix(rule: string, text: string): readonly string[] | undefined {
   const fixture = parseFixture(text)
   const finding = buildSnapshot(fixture).findings.find(candidate => candidate.rule === rule)
   expect(finding, `a finding of ${rule}`).toBeDefined()
-  const fix = finding!.fixes()[0]
+  const fix = listFixes(finding!)[0]
   if (!fix) return undefined
   return fixture.files.flatMap(file =>
     diffLines(file.text, applyEdits(file, fix.edits))
@@ -147,7 +147,7 @@ ${lines}
   test('adds a missing setting once, outside the last condition of the template', () => {
     const text = ansible({ lines: '{% if true %}\nnum_tokens: 16\n{% endif %}' })
     const [finding] = buildSnapshot(parseFixture(text)).findings.filter(({ rule }) => rule === 'settings/missing-key')
-    const { edits } = finding!.fixes()[0]!
+    const { edits } = listFixes(finding!)[0]!
     expect(edits).toHaveLength(1)
     expect(applyEdits(edits[0]!.span.file, edits)).toContain('{% endif %}\ncommitlog_sync: periodic')
   })
@@ -205,7 +205,7 @@ describe('a large deployment', () => {
 
   test('offers the fix at the cursor, although reports leave it out', () => {
     const last = findings.flatMap(expandOccurrences).at(-1)!
-    expect(last.fixes()).toEqual([])
+    expect(listFixes(last)).toEqual([])
     expect(getQuickFixes([last])[0]).toMatchObject({ rule: 'seeds/empty-entry', preferred: true })
   })
 

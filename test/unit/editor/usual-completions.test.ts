@@ -1,6 +1,8 @@
 /** Tests that completion puts the usual answer first, and that it continues in ALTER TABLE. */
+
 import { describe, expect, test } from 'vitest'
 import { getCompletions } from '../../../server/src/core/editor/completion.ts'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
@@ -59,7 +61,7 @@ describe('cassandra.yaml', () => {
       ...parseFixture('#- cassandra: 5.0\n'),
       files: [{ path: 'cassandra.yaml', text }],
     })
-    const [fix] = snapshot.findings.find(({ rule }) => rule === 'settings/missing-key')!.fixes()
+    const [fix] = listFixes(snapshot.findings.find(({ rule }) => rule === 'settings/missing-key')!)
     const fixed = snapshot.withTexts(new Map([['cassandra.yaml', applyEdits(fix!.edits[0]!.span.file, fix!.edits)]]))
     expect(fixed.findings.filter(({ severity }) => severity === 'error')).toEqual([])
   })

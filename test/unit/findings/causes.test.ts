@@ -1,7 +1,7 @@
 /** Consequences fold under their cause, on every surface, and only while the cause is shown. */
 
 import { describe, expect, test } from 'vitest'
-import { type Finding, isErrorOrWarning } from '../../../server/src/core/findings/finding.ts'
+import { type Finding, isErrorOrWarning, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { applyBaseline, serializeBaseline } from '../../../server/src/core/findings/stored/baseline.ts'
 import { createCauseLookup, foldConsequences } from '../../../server/src/core/findings/views/consequences.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
@@ -17,7 +17,7 @@ const listFailures = (text: string) =>
   )
 const describeFinding = ({ severity, rule, span }: Finding) => `${severity} ${rule} ${span.file.path}`
 const listTitles = (finding: Finding | undefined) =>
-  finding!.fixes().map(({ title, safe }) => `${title}${safe ? ' (safe)' : ''}`)
+  listFixes(finding!).map(({ title, safe }) => `${title}${safe ? ' (safe)' : ''}`)
 
 const odd = 'dc1/db1/cassandra.yaml'
 const copiedAddress = exampleCluster('1x3', { 'dc1/db1': { listen_address: '10.20.1.13' } })
@@ -73,8 +73,8 @@ test('two unrelated mistakes are two causes', () => {
 
 test("the other nodes' value comes first, and --fix no longer guesses", () => {
   const [finding] = listFailures(exampleCluster('1x3', { 'dc1/db1': { commitlog_sync_period: '10' } }))
-  expect(applyEdits(finding!.span.file, finding!.fixes()[0]!.edits)).toContain('commitlog_sync_period: 10s\n')
-  expect(finding!.fixes().some(({ safe }) => safe)).toBe(false)
+  expect(applyEdits(finding!.span.file, listFixes(finding!)[0]!.edits)).toContain('commitlog_sync_period: 10s\n')
+  expect(listFixes(finding!).some(({ safe }) => safe)).toBe(false)
 })
 
 test('a value that Cassandra stores is restored only with its condition', () => {
@@ -98,7 +98,10 @@ test('a secret of another node is never copied', () => {
   const { findings } = buildTracedSnapshot(parseFixture(text))
   const texts = findings
     .map(wordFinding)
-    .flatMap(({ message, fixes }) => [message, ...fixes().flatMap(({ edits }) => edits.map(edit => edit.newText))])
+    .flatMap(({ message, fixes }) => [
+      message,
+      ...listFixes({ fixes }).flatMap(({ edits }) => edits.map(edit => edit.newText)),
+    ])
   expect(texts.length).toBeGreaterThan(0)
   expect(texts.join('\n')).not.toContain('hunter22')
 })
@@ -126,8 +129,8 @@ test.each([
   ["'dc1': 3, 'DC2': 5", ["Change the datacenter name to 'dc2'"]],
 ])('with two mistakes in %s, the light bulb has a fix for each that is reported', (factors, titles) => {
   const schema = `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`
-  const fixes = foldConsequences(listFailures(exampleCluster('2x3', {}, schema))).flatMap(({ requireFixes }) =>
-    requireFixes('all'),
+  const fixes = foldConsequences(listFailures(exampleCluster('2x3', {}, schema))).flatMap(({ fixes }) =>
+    listFixes({ fixes }, 'all'),
   )
   expect(fixes.map(({ title }) => title)).toEqual(titles)
 })
@@ -138,14 +141,16 @@ test.each([
   [{ authenticator: 'AllowAllAuthenticator' }, { authenticator: 'PasswordAuthenticator' }],
 ])('%o is not copied to a node with %o', (usual, own) => {
   const text = exampleCluster('1x3', { 'dc1/db1': own, 'dc1/db2': usual, 'dc1/db3': usual })
-  expect(listFailures(text).filter(({ isInferred, fixes }) => isInferred || fixes().length > 0)).toEqual([])
+  expect(listFailures(text).filter(({ isInferred, fixes }) => isInferred || listFixes({ fixes }).length > 0)).toEqual(
+    [],
+  )
 })
 
 test('a line that is commented out on one node is restored', () => {
   const text = exampleCluster('1x3', {}, '#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\n# rack=r3\n')
   const [finding, ...others] = foldConsequences(listFailures(text))
   expect(others).toEqual([])
-  expect(applyEdits(finding!.span.file, finding!.fixes()[0]!.edits)).toContain('dc=dc1\nrack=r3\n')
+  expect(applyEdits(finding!.span.file, listFixes(finding!)[0]!.edits)).toContain('dc=dc1\nrack=r3\n')
 })
 
 test('an unsafe fix that reveals a warning is in the light bulb, but not in reports', () => {
@@ -154,7 +159,7 @@ test('an unsafe fix that reveals a warning is in the light bulb, but not in repo
   )
   const [finding] = listFailures(`#- compose.yaml\nservices:\n${services.join('').replace('  b:\n    ', '  b:\n\t')}`)
   expect(listTitles(finding)).toEqual([])
-  expect(finding!.requireFixes('all').map(({ title }) => title)).toEqual(['Correct the indentation'])
+  expect(listFixes(finding!, 'all').map(({ title }) => title)).toEqual(['Correct the indentation'])
 })
 
 test('the first node with encryption is not told to follow the others', () => {

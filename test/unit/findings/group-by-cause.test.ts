@@ -2,10 +2,11 @@
  * Tests that one root cause yields one finding with all its occurrences. Grouping must not drop an occurrence or merge
  * separate problems.
  */
+
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { getQuickFixes } from '../../../server/src/core/editor/quick-fix.ts'
-import { expandOccurrences } from '../../../server/src/core/findings/finding.ts'
+import { expandOccurrences, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { buildSnapshot } from '../../support/check.ts'
@@ -30,7 +31,7 @@ describe('grouping by cause', () => {
     const snapshot = analyze(exampleCluster('1x4', Object.fromEntries(nodes.map(node => [node, typo]))))
     const typoFindings = snapshot.findings.filter(({ rule }) => rule === 'settings/unknown-key')
     expect(typoFindings).toHaveLength(1)
-    const { edits } = typoFindings[0]!.fixes()[0]!
+    const { edits } = listFixes(typoFindings[0]!)[0]!
     const fixedTexts = edits
       .map(({ span }) => applyEdits(span.file, edits))
       .filter(text => !text.includes('concurrent_reeds'))

@@ -1,5 +1,7 @@
 /** A missing keystore password is no cause of the other findings about TLS. */
+
 import { expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 
@@ -14,6 +16,6 @@ client_encryption_options:
   )
   const find = (rule: string) => findings.find(finding => finding.rule === rule)!
 
-  expect(find('settings/startup-conflict').fixes()).toEqual([])
+  expect(listFixes(find('settings/startup-conflict'))).toEqual([])
   expect(find('security/mutual-tls-off').causedBy).toBeUndefined()
 })

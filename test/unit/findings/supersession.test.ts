@@ -1,4 +1,5 @@
 /** Tests supersession: each root cause has one finding, which hides only the findings that it explains. */
+
 import { describe, expect, test } from 'vitest'
 import { createEntityResolver } from '../../../server/src/core/findings/entity-names.ts'
 import type { RawFinding } from '../../../server/src/core/findings/finding.ts'
@@ -6,6 +7,7 @@ import {
   removeSupersededFindings,
   sortRulesBySupersession,
 } from '../../../server/src/core/findings/phases/supersession.ts'
+import { noFixes } from '../../../server/src/core/findings/revise-finding.ts'
 import { datacenterEntity, type Entity, nodeSettingEntity } from '../../../server/src/core/model/entity.ts'
 import { allRules } from '../../../server/src/core/rules/all-rules.ts'
 import type { Severity } from '../../../server/src/core/rules/rule.ts'
@@ -32,7 +34,7 @@ const createFinding = (
   related: [],
   entities,
   relatedEntities,
-  fixes: () => [],
+  fixes: noFixes,
 })
 
 /** Two clusters of three nodes, each with a datacenter dc1 and a keyspace shop. */

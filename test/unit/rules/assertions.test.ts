@@ -2,7 +2,9 @@
  * Tests the findings for assertions and names in foretell.yaml. A finding names the counterexample or the missing
  * information.
  */
+
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { checkFix, getFindings } from '../../support/check.ts'
 import { exampleInterface, examplePeer } from '../../support/example-mesh.ts'
 
@@ -243,7 +245,7 @@ assertions:
       `${twoDatacenters}${assertions('shop from dc3 survives any 1 node')}`,
     )
     expect(finding!.message).toContain('Known names: dc1 and dc2.')
-    expect(finding!.fixes()).toEqual([])
+    expect(listFixes(finding!)).toEqual([])
   })
 
   test('fixes a typo', () => {

@@ -1,5 +1,7 @@
 /** Tests the exact edits of the fixes for cluster rules, beyond the check that each fix removes its finding. */
+
 import { expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { getFindings } from '../../support/check.ts'
 import { exampleCluster } from '../../support/example-cluster.ts'
@@ -8,11 +10,9 @@ import { exampleCluster } from '../../support/example-cluster.ts'
 function formatFirstFix(rule: string, fixture: string): string[] {
   const findings = getFindings(rule, fixture)
   expect(findings.map(finding => finding.rule)).toEqual([rule])
-  return findings[0]!
-    .fixes()[0]!
-    .edits.map(
-      ({ span, newText }) => `${span.file.path}: ${JSON.stringify(getSpanText(span))} → ${JSON.stringify(newText)}`,
-    )
+  return listFixes(findings[0]!)[0]!.edits.map(
+    ({ span, newText }) => `${span.file.path}: ${JSON.stringify(getSpanText(span))} → ${JSON.stringify(newText)}`,
+  )
 }
 
 test('adds a second seed from another rack to every seed list', () => {

@@ -2,7 +2,9 @@
  * Tests the rules for the consistency levels of workloads: levels that can never be met, are rejected, may miss writes,
  * or wait for a remote datacenter.
  */
+
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { checkFix, getFindings } from '../../support/check.ts'
 
 const schema = (factors: string) =>
@@ -156,9 +158,9 @@ test('reports LOCAL_SERIAL in workloads from two datacenters', () => {
   const findings = checkCluster(`#- cluster: 3x3\n${schema("'dc1': 3, 'dc2': 3, 'dc3': 3")}`)
   expect(findings).toHaveLength(1)
   expect(findings[0]!.related).toHaveLength(1)
-  expect(findings[0]!.fixes()[0]!.edits).toHaveLength(2)
+  expect(listFixes(findings[0]!)[0]!.edits).toHaveLength(2)
   // With two datacenters, SERIAL needs both, so that choice is left to the user.
-  expect(checkCluster(`#- cluster: 2x3\n${twoDatacenterSchema}`)[0]!.fixes()).toEqual([])
+  expect(listFixes(checkCluster(`#- cluster: 2x3\n${twoDatacenterSchema}`)[0]!)).toEqual([])
 })
 
 test('reports no consistency levels without foretell.yaml', () => {

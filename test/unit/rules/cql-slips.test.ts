@@ -1,7 +1,7 @@
 /** A slip in CQL is reported once. Its first fix gives the statement that was meant, or there is none. */
 
 import { describe, expect, test } from 'vitest'
-import { type Finding, formatHelp, isErrorOrWarning } from '../../../server/src/core/findings/finding.ts'
+import { type Finding, formatHelp, isErrorOrWarning, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { ruleById } from '../../../server/src/core/findings/rule-by-id.ts'
 import { renderRulePage } from '../../../server/src/core/help/rule-page.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
@@ -27,7 +27,7 @@ const inScript = (statement: string) => ({ 'schema.cql': `${slipSchema}${stateme
 test.each(Object.entries(correctedSlips))('one fix corrects: %s', (_, marked) => {
   const causes = listCauses(inScript(writeSlip(marked, 'wrong')))
   const results = causes.map(({ span, fixes }) =>
-    applyEdits(span.file, fixes()[0]?.edits ?? []).slice(slipSchema.length),
+    applyEdits(span.file, listFixes({ fixes })[0]?.edits ?? []).slice(slipSchema.length),
   )
   expect(results).toEqual([`${writeSlip(marked, 'right')}\n${next}\n`])
   expect(listCauses(inScript(writeSlip(marked, 'right'))).map(({ headline }) => headline)).toEqual([])
@@ -38,17 +38,17 @@ test.each(ambiguousSlips)('no fix guesses: %s', (statement, text) => {
   expect(causes.map(wordFinding).map(({ headline, help }) => `${headline} ${help}`)).toEqual([
     expect.stringContaining(text),
   ])
-  expect(causes[0]!.fixes()).toEqual([])
+  expect(listFixes(causes[0]!)).toEqual([])
 })
 
 test('a fix does not copy the values that it quotes', () => {
   const [finding] = listCauses(inScript('UPDATE shop.users SET name = "hunter2", nick = ‘hunter3’ WHERE id = 1;'))
-  expect(finding!.fixes()[0]!.edits.map(({ newText }) => newText)).toEqual(["'", "'", "'", "'"])
+  expect(listFixes(finding!)[0]!.edits.map(({ newText }) => newText)).toEqual(["'", "'", "'", "'"])
 })
 
 test.each(['# Old rows\nDELETE FROM shop.users WHERE id = 1;', 'DELETE FROM shop.users # old\nWHERE id = 1;'])(
   '--fix lets no query run: %s',
-  statement => expect(listCauses(inScript(statement)).map(({ fixes }) => fixes()[0]?.safe)).toEqual([false]),
+  statement => expect(listCauses(inScript(statement)).map(finding => listFixes(finding)[0]?.safe)).toEqual([false]),
 )
 
 test('the rest of a string with a stray quote is not printed as a name', () => {
@@ -67,7 +67,7 @@ test('a statement in source code gets the help of its habit', () => {
 
 test('quotes are corrected although the statement has another mistake', () => {
   const [finding] = listCauses(inScript('UPDATE shop.users SET name = "Mira" WHERE id = 1 OR id = 2;'))
-  expect(applyEdits(finding!.span.file, finding!.fixes()[0]!.edits)).toContain("name = 'Mira' WHERE id = 1 OR")
+  expect(applyEdits(finding!.span.file, listFixes(finding!)[0]!.edits)).toContain("name = 'Mira' WHERE id = 1 OR")
 })
 
 test.each(['3.11', '4.1'])('a repeated column and a second key are each one error in %s', version => {
@@ -135,7 +135,7 @@ describe('a name in another case', () => {
   ])('is reported once in %o', (files, name) => {
     const causes = listCauses(files)
     expect(causes.map(({ headline }) => headline)).toEqual([expect.stringContaining(name)])
-    expect(causes[0]!.fixes()[0]!.title).toMatch(/^Replace with "[A-Z]/)
+    expect(listFixes(causes[0]!)[0]!.title).toMatch(/^Replace with "[A-Z]/)
   })
 
   test('matters to the Python driver, but not to the Java driver', () => {
@@ -145,7 +145,7 @@ describe('a name in another case', () => {
 class App { CqlSession s = CqlSession.builder().withLocalDatacenter("dc1").withKeyspace("NewsFeed").build(); }`
 
     const [finding, other] = listCauses({ ...schema, 'app.py': python }).filter(isAboutName)
-    expect(applyEdits(finding!.span.file, finding!.fixes()[0]!.edits)).toContain('connect("newsfeed")')
+    expect(applyEdits(finding!.span.file, listFixes(finding!)[0]!.edits)).toContain('connect("newsfeed")')
     expect(other).toBeUndefined()
     expect(listCauses({ ...schema, 'App.java': java }).filter(isAboutName)).toEqual([])
   })
@@ -178,7 +178,7 @@ test.each([
   const start = '[Interface]\nPrivateKey = foretellExampleKeyOfDb1///////////////////A=\nAddress = 10.20.1.11/24\n'
   const finding = listCauses({ 'wg0.conf': `${start}${hook}\n` }).find(({ rule }) => rule === 'wireguard/refused-line')
   expect(formatHelp(finding!)).toContain('Join this line to the PostUp above')
-  expect(finding!.fixes().map(({ edits }) => applyEdits(finding!.span.file, edits))).toEqual(
+  expect(listFixes(finding!).map(({ edits }) => applyEdits(finding!.span.file, edits))).toEqual(
     hasFix ? [`${start}PostUp = iptables -t nat -A POSTROUTING -o eth0 -j MASQUERADE\n`] : [],
   )
 })

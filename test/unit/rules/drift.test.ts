@@ -2,7 +2,9 @@
  * Tests the drift rules, which compare settings between nodes: effective values, outlier detection, and settings that
  * are never compared.
  */
+
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { checkFix, getFindings } from '../../support/check.ts'
 import { exampleCluster } from '../../support/example-cluster.ts'
 
@@ -82,7 +84,7 @@ test.each<[Settings, Settings]>([
 ])('offers no fix that copies %o to a node with %o', (majority, outlier) => {
   const findings = getFindings('drift', `#- cassandra: 4.1\n${threeNodes(majority, majority, outlier)}`)
   expect(findings).not.toEqual([])
-  expect(findings.flatMap(finding => finding.fixes())).toEqual([])
+  expect(findings.flatMap(finding => listFixes(finding))).toEqual([])
 })
 
 describe('drift in a datacenter', () => {

@@ -2,7 +2,9 @@
  * Tests the rules about node, rack and datacenter failures: which failure is reported, where, for which clients, and
  * when none is.
  */
+
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { checkOnly, getFindings } from '../../support/check.ts'
 
 const schema = (factors: string) =>
@@ -197,7 +199,7 @@ test.each([
     getFindings(
       rule,
       `#- cluster: 2x3\n${twoDatacenterSchema}${workload(`read: LOCAL_QUORUM, write: ${level}${options}`)}`,
-    ).map(finding => finding.fixes().map(({ title }) => title))
+    ).map(finding => listFixes(finding).map(({ title }) => title))
   expect(listFixTitles('')).toEqual([[`Change ${level} to LOCAL_QUORUM`]])
   expect(listFixTitles(', strong: true')).toEqual([[]])
 })

@@ -1,5 +1,7 @@
 /** Helpers for tests of what a rule advises. */
+
 import { expect } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { analyse } from '../../../server/src/library/analyse.ts'
 import { getFindings } from '../../support/check.ts'
@@ -9,7 +11,7 @@ import { parseFixture } from '../../support/fixture.ts'
 export function tryFirstFix(rule: string, fixture: string) {
   const [finding] = getFindings(rule, fixture)
   expect(finding, `a finding of ${rule}`).toBeDefined()
-  const [fix] = finding!.fixes()
+  const [fix] = listFixes(finding!)
   if (!fix) return undefined
   const files = new Map(fix.edits.map(({ span }) => [span.file.path, span.file]))
   const lines = [...files.values()].flatMap(file =>

@@ -1,6 +1,7 @@
 /** The values that fixes write, and the text that they must leave alone. */
+
 import { describe, expect, test } from 'vitest'
-import { formatHelp } from '../../../server/src/core/findings/finding.ts'
+import { formatHelp, listFixes } from '../../../server/src/core/findings/finding.ts'
 import routeWithoutPeer from '../../../server/src/core/rules/mesh/route-without-peer.ts'
 import { buildTracedSnapshot, getFindings } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
@@ -127,7 +128,9 @@ describe('a chosen value beside shipped ones', () => {
     expect(formatHelp(finding)).toContain(
       `If the cluster already runs as Test Cluster, give that name to ${node} instead`,
     )
-    const written = findings.flatMap(({ fixes }) => fixes().flatMap(({ edits }) => edits.map(edit => edit.newText)))
+    const written = findings.flatMap(finding =>
+      listFixes(finding).flatMap(({ edits }) => edits.map(edit => edit.newText)),
+    )
     expect(written).toContain('ledger')
     expect(written).not.toContain('Test Cluster')
   })
@@ -156,7 +159,9 @@ ${rows.join('')}`
     const blamed = findings.filter(({ rule }) => rule.startsWith('snitch/')).map(({ span }) => span.file.path)
     expect(blamed).not.toEqual([])
     expect(blamed).not.toContain('dc1/db5/cassandra.yaml')
-    const written = findings.flatMap(({ fixes }) => fixes().flatMap(({ edits }) => edits.map(edit => edit.newText)))
+    const written = findings.flatMap(finding =>
+      listFixes(finding).flatMap(({ edits }) => edits.map(edit => edit.newText)),
+    )
     expect(written).not.toContain('SimpleSnitch')
   })
 

@@ -1,6 +1,7 @@
 /** Tests what makes WireGuard hosts the gateways of a cluster once their routes are wrong, and what does not. */
+
 import { describe, expect, test } from 'vitest'
-import { formatMessage } from '../../../server/src/core/findings/finding.ts'
+import { formatMessage, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
 import { buildResilienceReport } from '../../../server/src/core/reports/resilience-report.ts'
 import { compareRevisions } from '../../../server/src/core/workspace/compare-revisions.ts'
@@ -35,7 +36,7 @@ const listRows = (files: Files): readonly string[] =>
   )
 function fixAll(files: Files): Files {
   const [finding] = listNetworkFindings(analyzeFiles(files)).flatMap(({ occurrences }) => occurrences)
-  return finding?.fixes()[0] ? fixAll(applyFirstFix(files, finding)) : files
+  return finding && listFixes(finding)[0] ? fixAll(applyFirstFix(files, finding)) : files
 }
 
 describe('gateways without a route that fits', () => {

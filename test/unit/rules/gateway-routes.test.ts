@@ -1,6 +1,8 @@
 /** Tests site gateways and hubs: their findings and fixes, and the verdicts that depend on them. */
+
 import { describe, expect, test } from 'vitest'
 import { getCompletions } from '../../../server/src/core/editor/completion.ts'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import {
   analyzeFiles,
@@ -64,7 +66,7 @@ test('offers no fix if either of two gateways may have the LAN that they route t
     analyzeFiles(renameHosts(write('mesh', 2, ownInsteadOfOther), { 'gw-east': 'gw1', 'gw-west': 'gw2' })),
   )
   expect(finding!.headline).toContain('route 10.1.0.0/24 to each other')
-  expect(finding!.fixes()).toEqual([])
+  expect(listFixes(finding!)).toEqual([])
 })
 
 const withOffice = (prefixes: string, toOffice: string) =>

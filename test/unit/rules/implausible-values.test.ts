@@ -1,6 +1,8 @@
 /** Tests the warnings on values that the programs accept, but that nobody would choose, and the version they rest on. */
+
 import { describe, expect, test } from 'vitest'
 import { getDefaultYamlFiles } from '../../../server/src/core/catalog/default-config-files.ts'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { buildSnapshot, getFindings } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { runCommand } from '../cli/run-command.ts'
@@ -17,7 +19,7 @@ describe('a quantity', () => {
     ['roles_validity: 2000m', '2000ms'],
   ])('%s gets the unit of the shipped file', (line, intended) => {
     const [finding] = getFindings('settings/implausible-unit', patch('5.0', line))
-    expect(finding!.fixes()).toMatchObject([{ safe: false, edits: [{ newText: intended }] }])
+    expect(listFixes(finding!)).toMatchObject([{ safe: false, edits: [{ newText: intended }] }])
   })
 
   test.each([
@@ -84,7 +86,7 @@ describe('an inferred version', () => {
 
 test('a flag in the wrong case is reported although Java 8 may run', () => {
   const text = '#- cassandra: 4.0\n#- cluster: 1x1\n#- dc1/db1/jvm-server.options\n-XX:+AlwaysPretouch\n'
-  expect(getFindings('jvm', text).flatMap(finding => finding.fixes()[0]?.title ?? [])).toEqual([
+  expect(getFindings('jvm', text).flatMap(finding => listFixes(finding)[0]?.title ?? [])).toEqual([
     expect.stringContaining('AlwaysPreTouch'),
   ])
 })

@@ -1,5 +1,7 @@
 /** One pasted line can change the inferred version, so no bulk fix may rest on it. */
+
 import { expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../support/check.ts'
 
 const yaml = `#- cassandra.yaml
@@ -20,5 +22,5 @@ test.each([
   ['stated', '#- cassandra: 4.1\n', true],
 ])('the new name of a setting, for a version that is %s', (_, header, isSafe) => {
   const [finding] = getFindings('settings/renamed-key', header + yaml)
-  expect(finding!.fixes()).toMatchObject([{ title: 'Rename to commitlog_sync_period', safe: isSafe }])
+  expect(listFixes(finding!)).toMatchObject([{ title: 'Rename to commitlog_sync_period', safe: isSafe }])
 })

@@ -1,6 +1,7 @@
 /** A fix gives a value that someone could have meant, and help does not hide that a protection is off. */
 
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { buildPlanReport } from '../../../server/src/core/plans/plan-report.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { getFindings } from '../../support/check.ts'
@@ -9,8 +10,10 @@ import { compose } from '../deployments/container-fixtures.ts'
 import { createClusterState, requirePlan } from '../plans/plan-fixtures.ts'
 
 const withSetting = (line: string) => `#- cluster: 1x1\n#- dc1/db1/cassandra.yaml (patch)\n${line}\n`
-const listFixes = (rule: string, fixture: string) => getFindings(rule, fixture).flatMap(({ fixes }) => fixes())
-const listNewTexts = (rule: string, fixture: string) => listFixes(rule, fixture).map(({ edits }) => edits[0]!.newText)
+const listOwnFixes = (rule: string, fixture: string) =>
+  getFindings(rule, fixture).flatMap(finding => listFixes(finding))
+const listNewTexts = (rule: string, fixture: string) =>
+  listOwnFixes(rule, fixture).map(({ edits }) => edits[0]!.newText)
 const listMessages = (rule: string, fixture: string) =>
   getFindings(rule, fixture).map(({ severity, message }) => `${severity}: ${message}`)
 const matching = (...patterns: RegExp[]) => patterns.map(pattern => expect.stringMatching(pattern))
@@ -87,7 +90,7 @@ describe('a duplicate AllowedIPs entry', () => {
       ])
       .join('\n')
   const listResults = (fixture: string) =>
-    listFixes('wireguard/stolen-prefix', fixture).map(({ edits }) =>
+    listOwnFixes('wireguard/stolen-prefix', fixture).map(({ edits }) =>
       [...applyEdits(edits[0]!.span.file, edits).matchAll(/AllowedIPs = (.*)/g)].map(([, ips]) => ips).join(' | '),
     )
 

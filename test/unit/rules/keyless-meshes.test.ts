@@ -1,7 +1,7 @@
 /** The mesh rules on files as people commit them: without private keys, and with working habits. */
 
 import { describe, expect, test } from 'vitest'
-import { formatHelp } from '../../../server/src/core/findings/finding.ts'
+import { formatHelp, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { allRules } from '../../../server/src/core/rules/all-rules.ts'
 import type { AnyRule } from '../../../server/src/core/rules/rule.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
@@ -80,7 +80,7 @@ describe('a leftover peer and file', () => {
     expect(new Set(listFindings(text))).toEqual(new Set(['warning mesh/address-not-allowed']))
     const finding = load(text).findings.find(({ rule }) => rule === 'mesh/address-not-allowed')!
     expect(formatHelp(finding)).toMatch(/or correct the address.*If that peer is another host/)
-    expect(finding.fixes()).toEqual([])
+    expect(listFixes(finding)).toEqual([])
   })
 
   test.each([
@@ -116,7 +116,7 @@ describe('a leftover peer and file', () => {
     const text = hub({ AllowedIPs: '10.20.1.0/24' }) + stray.replace('1420', '1300').replace(/Persistent.*\n/, '')
     expect(await simulate(text)).not.toMatch(/^OK/m)
     expect(listFindings(text)).toEqual(['info mesh/passive-side-cut-off'])
-    expect(load(text).findings.flatMap(({ fixes }) => fixes())).toEqual([])
+    expect(load(text).findings.flatMap(finding => listFixes(finding))).toEqual([])
   })
 })
 
@@ -175,7 +175,7 @@ describe('a tunnel for the remote LAN', () => {
 test('two hosts with one key are not merged', () => {
   const text = hub({}) + examplePeer(2, { AllowedIPs: '10.20.1.13/32' })
   const finding = load(text).findings.find(({ rule }) => rule === 'wireguard/repeated-peer')!
-  expect([formatHelp(finding), finding.fixes()]).toEqual([expect.stringMatching(/^Correct the public key/), []])
+  expect([formatHelp(finding), listFixes(finding)]).toEqual([expect.stringMatching(/^Correct the public key/), []])
 })
 
 test('an empty PresharedKey can be deleted, and is no OK', async () => {

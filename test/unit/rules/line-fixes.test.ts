@@ -1,5 +1,7 @@
 /** Fixes that edit a line of YAML or CQL, and the text around it that they must respect. */
+
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { ruleById } from '../../../server/src/core/findings/rule-by-id.ts'
 import { getFindings } from '../../support/check.ts'
 import { patchNodes, tryFirstFix } from './first-fix.ts'
@@ -119,7 +121,7 @@ test.each([
 ])('the fix of the line %j is "%s"', (line, title) => {
   const above = line.endsWith('data') ? 'data_file_directories:\n  - /first' : 'num_tokens: 16'
   const fixture = `#- cassandra.yaml\n${above}\n${line}\ncluster_name: prod`
-  expect(getFindings('syntax', fixture)[0]!.fixes()[0]!.title).toContain(title)
+  expect(listFixes(getFindings('syntax', fixture)[0]!)[0]!.title).toContain(title)
 })
 
 test('a wrong indentation is reported on its own line, although the parser notices the next', () => {

@@ -1,6 +1,7 @@
 /** Tests the cases of the `live` rules that their examples do not show, above all those that must not be reported. */
 
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../support/check.ts'
 import { exampleKeys } from '../../support/example-mesh.ts'
 import { createRunningNodes, formatDescribeCluster, formatStatus } from '../../support/saved-outputs.ts'
@@ -119,7 +120,7 @@ Database versions:
 test('no fix edits saved output', () => {
   const keyspaces = ` keyspace_name | replication\n---+---\n shop | {'class': 'NetworkTopologyStrategy', 'DC1': '3'}\n\n(1 rows)\n`
   const findings = getFindings('replication/unknown-datacenter', `#- cluster: 1x3\n#- keyspaces.txt\n${keyspaces}`)
-  expect(findings.map(finding => finding.fixes())).toEqual([[]])
+  expect(findings.map(finding => listFixes(finding))).toEqual([[]])
 })
 
 describe('live/drift-tunnel', () => {

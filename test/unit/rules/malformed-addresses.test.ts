@@ -1,6 +1,7 @@
 /** Tests that a malformed address or seed gets one finding, on its own text, wherever it is written. */
+
 import { describe, expect, test } from 'vitest'
-import { isErrorOrWarning } from '../../../server/src/core/findings/finding.ts'
+import { isErrorOrWarning, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { addressSettings } from '../../../server/src/core/validation/cassandra-yaml/startup/addresses.ts'
 import { buildTracedSnapshot } from '../../support/check.ts'
@@ -14,7 +15,11 @@ const rule = 'settings/malformed-address'
 const summarize = (workspace: string) =>
   buildTracedSnapshot(parseFixture(workspace))
     .findings.filter(finding => isErrorOrWarning(finding) && !finding.causedBy && !finding.rule.startsWith('security/'))
-    .map(({ severity, rule, span, fixes }) => [`${severity} ${rule}`, getSpanText(span), fixes()[0]?.edits[0]?.newText])
+    .map(({ severity, rule, span, fixes }) => [
+      `${severity} ${rule}`,
+      getSpanText(span),
+      listFixes({ fixes })[0]?.edits[0]?.newText,
+    ])
 
 const schema = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};"
 const patch = (lines: string, version = '5.0', nodes = 'db2') =>

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { getQuickFixes } from '../../../server/src/core/editor/quick-fix.ts'
-import { expandOccurrences, type Finding, formatHelp } from '../../../server/src/core/findings/finding.ts'
+import { expandOccurrences, type Finding, formatHelp, listFixes } from '../../../server/src/core/findings/finding.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { createSnapshot } from '../../model-check/query-foretell.ts'
@@ -21,7 +21,7 @@ const listProblems = (files: Files): readonly Finding[] =>
 const summarize = (files: Files): readonly string[] =>
   listProblems(files).map(({ severity, rule }) => `${severity} ${rule}`)
 const applyFirstFix = (files: Files): Files => {
-  const { edits } = listProblems(files)[0]!.fixes()[0]!
+  const { edits } = listFixes(listProblems(files)[0]!)[0]!
   return files.map(file => ({ ...file, text: applyEdits(file, edits) }))
 }
 const run = async (command: string, files: Files): Promise<string> =>
@@ -96,13 +96,13 @@ describe('two spokes that cannot call each other', () => {
     const text = `#- mesh: 3\n${spoke(2, {})}${spoke(3, {}).replace('MTU', 'ListenPort = 51820\nMTU')}`
     const finding = listProblems(parse(text)).find(({ rule }) => rule === 'mesh/endpoint-on-neither-side')!
     expect(formatHelp(finding)).toMatch(/^Add an Endpoint.*\. Or delete .* must forward/)
-    expect(finding.fixes().map(({ title }) => title.split(' ')[0])).toEqual(['Add', 'Delete'])
+    expect(listFixes(finding).map(({ title }) => title.split(' ')[0])).toEqual(['Add', 'Delete'])
   })
 
   test('are told of a network that the hub does not route', () => {
     const [finding] = listProblems(parse(star({ AllowedIPs: '10.20.1.13/32, 192.168.3.0/24' }, {})))
     expect(formatHelp(finding!)).toContain('and route 192.168.3.0/24 through db1')
-    expect(finding!.fixes()).toEqual([])
+    expect(listFixes(finding!)).toEqual([])
   })
 })
 
@@ -131,7 +131,7 @@ describe('an Endpoint that leads into the tunnel', () => {
     ['beside a single address', client('10.20.1.12/32', '10.20.1.12', '10.20.1.11/32'), /^Use the address/],
   ])('gets no fix if it is %s', (_, files, help) => {
     const finding = listProblems(files).find(({ rule }) => rule === 'mesh/unusable-endpoint')!
-    expect([formatHelp(finding), finding.fixes()]).toEqual([expect.stringMatching(help), []])
+    expect([formatHelp(finding), listFixes(finding)]).toEqual([expect.stringMatching(help), []])
   })
 })
 

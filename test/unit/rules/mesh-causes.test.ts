@@ -2,7 +2,9 @@
  * Tests edge cases of the WireGuard, mesh and seed rules: one root cause yields one finding, and fixes preserve what
  * the operator wrote.
  */
+
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { buildSnapshot, getFindings } from '../../support/check.ts'
 import { exampleCluster } from '../../support/example-cluster.ts'
 import {
@@ -25,9 +27,7 @@ const listProblemRules = (text: string) =>
     .map(({ rule }) => rule)
 
 const listFixTitles = (rule: string, text: string) =>
-  getFindings(rule, text)[0]!
-    .fixes()
-    .map(({ title, safe }) => `${safe ? 'safe: ' : ''}${title}`)
+  listFixes(getFindings(rule, text)[0]!).map(({ title, safe }) => `${safe ? 'safe: ' : ''}${title}`)
 
 describe('host bits in AllowedIPs', () => {
   test('reports one finding if they give several peers the same network', () => {

@@ -1,6 +1,8 @@
 /** Tests that messages and fixes claim only what holds for the version, topology and values at hand. */
+
 import { describe, expect, test } from 'vitest'
 import { getMachineFacts } from '../../../server/src/core/editor/cassandra-yaml/machine-facts.ts'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { buildSnapshot, getFindings } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 
@@ -20,7 +22,7 @@ const seeds = (list: string) => `seed_provider:
 describe('fixes of seed addresses', () => {
   const listReplacements = (rule: string, patch: string) =>
     getFindings(rule, `#- cluster: 1x3\n#- dc1/db3/cassandra.yaml (patch)\n${patch}`).flatMap(finding =>
-      finding.fixes()[0]!.edits.map(({ newText }) => newText),
+      listFixes(finding)[0]!.edits.map(({ newText }) => newText),
     )
 
   test.each([
@@ -178,5 +180,5 @@ endpoint_snitch: SimpleSnitch
 `,
   )
   expect(findings).not.toEqual([])
-  expect(findings.flatMap(finding => finding.fixes())).toEqual([])
+  expect(findings.flatMap(finding => listFixes(finding))).toEqual([])
 })

@@ -1,5 +1,7 @@
 /** No fix of an MTU takes IPv6 from a tunnel, and none of IPv6 makes packets too large. */
+
 import { expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../support/check.ts'
 import { exampleMesh } from '../../support/example-mesh.ts'
 
@@ -11,7 +13,7 @@ const network = (mtu?: number) => (mtu ? `#- foretell.yaml\nnetwork: { underlayM
 /** Returns whether the help warns about IPv6, and what the fixes write. */
 function readAdvice(rule: string, fixture: string) {
   const { help, fixes } = getFindings(rule, fixture)[0]!
-  const written = fixes().flatMap(({ edits, safe }) => edits.map(({ newText }) => [newText.trim(), safe]))
+  const written = listFixes({ fixes }).flatMap(({ edits, safe }) => edits.map(({ newText }) => [newText.trim(), safe]))
   return [help.includes('take IPv6 out of the tunnel'), written]
 }
 

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Finding } from '../../../server/src/core/findings/finding.ts'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { serializeBaseline } from '../../../server/src/core/findings/stored/baseline.ts'
 import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
@@ -106,7 +107,7 @@ describe('the first fix of a finding on the edited line restores the file', () =
     const results = findings
       .filter(({ span }) => span.file.path === edited.path && offsetToPosition(edited, span.start).line === line)
       .filter(({ severity }) => severity === 'error' || severity === 'warning')
-      .map(({ fixes }) => applyEdits(edited, fixes()[0]?.edits ?? []))
+      .map(({ fixes }) => applyEdits(edited, listFixes({ fixes })[0]?.edits ?? []))
     expect(results).toContain(healthy.text)
   })
 })
@@ -177,7 +178,11 @@ describe('a weak RF', () => {
   const summarize = (findings: readonly Finding[]) =>
     findings
       .filter(finding => finding.rule === rule)
-      .map(({ severity, span, fixes }) => [severity, span.file.text.slice(span.start, span.end), fixes()[0]?.title])
+      .map(({ severity, span, fixes }) => [
+        severity,
+        span.file.text.slice(span.start, span.end),
+        listFixes({ fixes })[0]?.title,
+      ])
 
   test.each(['', workload, assertion, workload + assertion])('is underlined on its number with %j', config => {
     expect(summarize(findAll(build('2x3', "'dc1': 3, 'dc2': 1", config)))).toEqual([
@@ -207,7 +212,7 @@ describe('a weak RF', () => {
 test('the last part of an address is not taken for a missing port', () => {
   const { findings } = buildSnapshot(parseFixture('#- wg0.conf\n[Interface]\n[Peer]\nEndpoint = 203.0.113.111\n'))
   expect(findings.map(({ span }) => offsetToPosition(span.file, span.start).line)).toContain(2)
-  expect(findings.flatMap(({ fixes }) => fixes()).filter(({ title }) => title.includes('":"'))).toEqual([])
+  expect(findings.flatMap(finding => listFixes(finding)).filter(({ title }) => title.includes('":"'))).toEqual([])
 })
 
 test.each([
@@ -217,12 +222,15 @@ test.each([
   const lines = Array.from({ length: count }, (_, i) => `Address = "10.${i >> 8}.${i & 255}.1/32"\n`)
   const findings = getFindings('wireguard/refused-value', `#- wg0.conf\n[Interface]\n${lines.join('')}`)
   expect(findings).toHaveLength(count)
-  expect(findings[0]!.fixes()).toHaveLength(fixCount)
+  expect(listFixes(findings[0]!)).toHaveLength(fixCount)
 })
 
 describe('a syntax error in a deployment file', () => {
   const summarize = (text: string) =>
-    findAll(text).map(({ span, fixes }) => [offsetToPosition(span.file, span.start).line, fixes()[0]?.title])
+    findAll(text).map(({ span, fixes }) => [
+      offsetToPosition(span.file, span.start).line,
+      listFixes({ fixes })[0]?.title,
+    ])
   const service = '#- compose.yaml\nservices:\n  db:\n    image: cassandra:4.1\n'
 
   test.each([

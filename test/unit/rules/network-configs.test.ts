@@ -1,7 +1,8 @@
 /** Tests WireGuard interfaces that systemd-networkd and netplan manage: their routes, findings, fixes and edits. */
+
 import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
-import { expandOccurrences, formatHelp, formatMessage } from '../../../server/src/core/findings/finding.ts'
+import { expandOccurrences, formatHelp, formatMessage, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { formatIpPrefix } from '../../../server/src/core/ip/ip-network.ts'
 import { listInterfaceRoutes } from '../../../server/src/core/model/mesh/mesh-routes.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
@@ -269,9 +270,9 @@ test.each(faults)(
     const managed = problems.filter(({ span }) => !span.file.path.endsWith('wg0.conf'))
     const texts = managed
       .map(wordFinding)
-      .flatMap(({ message, fixes }) => [message, ...fixes().map(({ title }) => title)])
+      .flatMap(({ message, fixes }) => [message, ...listFixes({ fixes }).map(({ title }) => title)])
     expect(texts.join('\n')).not.toMatch(/wg-quick|PostUp|\[Peer\] section|\w = /)
-    const fix = finding!.fixes()[0]
+    const fix = listFixes(finding!)[0]
     if (!fix) return
     const files = fixture.files.map(file => ({ path: file.path, text: applyEdits(file, fix.edits) }))
     const remaining = listProblems(buildSnapshot({ ...fixture, files }))
@@ -291,7 +292,7 @@ test('advice about the file of another host uses the terms of that file', () => 
 
 test('the faults that have a fix in wg-quick files have one here', () => {
   const withoutFix = faults.filter(
-    ([text, rule]) => !listProblems(load(text)).some(finding => finding.rule === rule && finding.fixes().length > 0),
+    ([text, rule]) => !listProblems(load(text)).some(finding => finding.rule === rule && listFixes(finding).length > 0),
   )
   expect(withoutFix.map(([, rule]) => rule).filter(rule => rule.startsWith('m'))).toEqual([])
 })

@@ -1,6 +1,7 @@
 /** Tests when stale reads across datacenters get a fix to QUORUM. The rule is asked alone, without trying its fix. */
+
 import { expect, test } from 'vitest'
-import { formatHelp } from '../../../server/src/core/findings/finding.ts'
+import { formatHelp, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { parseFixture } from '../../support/fixture.ts'
 
@@ -20,12 +21,12 @@ workloads:
 
 test('with two datacenters there is no fix, and the help says what QUORUM costs', () => {
   const finding = findStaleRead(['dc1', 'dc2'])
-  expect(finding.fixes()).toEqual([])
+  expect(listFixes(finding)).toEqual([])
   expect(formatHelp(finding)).toMatch(/at QUORUM\. Requests at QUORUM can fail while another datacenter is down$/)
 })
 
 test('with three datacenters, QUORUM survives the loss of one, and is offered', () => {
   const finding = findStaleRead(['dc1', 'dc2', 'dc3'])
-  expect(finding.fixes()).toMatchObject([{ edits: [{ newText: 'QUORUM' }, { newText: 'QUORUM' }] }])
+  expect(listFixes(finding)).toMatchObject([{ edits: [{ newText: 'QUORUM' }, { newText: 'QUORUM' }] }])
   expect(formatHelp(finding)).not.toContain('can fail')
 })

@@ -2,7 +2,9 @@
  * Tests edge cases of the keyspace and table rules: version differences, unknown values, and oddities from real
  * schemas.
  */
+
 import { expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { check, checkFix, checkOnly, getFindings } from '../../support/check.ts'
 
 const nts = (rest: string) => `{'class': 'NetworkTopologyStrategy'${rest}}`
@@ -65,7 +67,7 @@ test('suggests the closest datacenter that the replication map does not list yet
   const text = `#- cluster: 2x3\n#- schema.cql\n${create(nts(", 'dc1': 3, 'dc9': 3"))}`
   const [finding] = getFindings('replication/unknown-datacenter', text)
   expect(finding!.message).toContain('correct the name if you meant "dc2"')
-  expect(finding!.fixes?.().map(({ title }) => title)).toEqual(["Change the datacenter name to 'dc2'"])
+  expect(listFixes(finding!).map(({ title }) => title)).toEqual(["Change the datacenter name to 'dc2'"])
 })
 
 test('accepts a statement that any version accepts if the version is unknown', () => {
@@ -192,7 +194,7 @@ test.each([
   "WITH comment = 'x' AND -- old and\n  read_repair_chance = 0.1",
 ])('a removed option has no fix that would leave its keyword behind: %s', options => {
   const script = `#- cassandra: 4.1\n#- schema.cql\nCREATE TABLE shop.t (id int PRIMARY KEY) ${options};\n`
-  expect(getFindings('cql/table-option-rejected', script).map(({ fixes }) => fixes())).toEqual([[]])
+  expect(getFindings('cql/table-option-rejected', script).map(finding => listFixes(finding))).toEqual([[]])
 })
 
 test('the fix renames old compression options', () => {

@@ -1,5 +1,7 @@
 /** Helpers for tests that compare all findings of a workspace, before and after a fix. */
+
 import type { Finding } from '../../../server/src/core/findings/finding.ts'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
@@ -25,7 +27,7 @@ export interface FixResult {
 /** Applies each fix that a rule offers, one at a time, to the original workspace. */
 export function applyEachFix(rule: string, text: string): readonly FixResult[] {
   const fixture = parseFixture(text)
-  const fixes = buildSnapshot(fixture).findings.flatMap(finding => (finding.rule === rule ? finding.fixes() : []))
+  const fixes = buildSnapshot(fixture).findings.flatMap(finding => (finding.rule === rule ? listFixes(finding) : []))
   return fixes.map(({ title, edits }) => {
     const files = fixture.files.map(file => ({ path: file.path, text: applyEdits(file, edits) }))
     return {

@@ -1,6 +1,7 @@
 /** Which seeds the rules advise, and what their fixes write. */
 
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../support/check.ts'
 import { listenOn, listFixedLines, saveStatus, writeHost } from '../../support/plain-hosts.ts'
 
@@ -16,7 +17,7 @@ function writeLists(lists: string, racks = 'abcdef'): string {
 /** Returns the first sentence of the help, the rewritten lists and the caution of each finding, with digits for the addresses. */
 const listAdvice = (rule: string, text: string): readonly string[] =>
   getFindings(rule, text).map(({ help, fixes }) => {
-    const [fix] = fixes()
+    const [fix] = listFixes({ fixes })
     expect(fix?.safe).not.toBe(true)
     const lists = listFixedLines(fix).map(line => line.replace(': - seeds: ', '=').replaceAll('"', ''))
     return `${help.split('. ')[0]}: ${lists.join(' ')}${fix?.caution ? ` (${fix.caution})` : ''}`.replaceAll(

@@ -1,5 +1,7 @@
 /** A local consistency level is advised only where it is safe. */
+
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../support/check.ts'
 import { createKeyspace, listHelps, simple, topology } from './first-fix.ts'
 
@@ -100,7 +102,7 @@ describe('QUORUM that fails with a datacenter', () => {
     expect(finding!.help).toMatch(
       isAdvised ? /use LOCAL_QUORUM$/ : /^(?:Add a datacenter|Move shop to NetworkTopologyStrategy)/,
     )
-    expect(finding!.fixes()).toHaveLength(Number(isAdvised))
+    expect(listFixes(finding!)).toHaveLength(Number(isAdvised))
   })
 
   test.each([

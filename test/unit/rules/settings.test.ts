@@ -1,5 +1,7 @@
 /** Tests edge cases of the settings rules: exact fixes, inferred versions, templates, secrets and default files. */
+
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { checkFix, checkOnly, getFindings } from '../../support/check.ts'
 import { describeFixturesAndCorpus } from '../../support/corpus-suites.ts'
 import { readDefaultYamlFiles } from '../../support/read-corpus.ts'
@@ -82,7 +84,7 @@ test.each([
 
 test('offers no fix for a unit that may mean bits or bytes', () => {
   const [finding] = getFindings('settings/wrong-unit', withVersion('4.1', 'stream_throughput_outbound: 24mb/s\n'))
-  expect(finding?.fixes()).toEqual([])
+  expect(listFixes(finding!)).toEqual([])
 })
 
 test('takes missing settings from the other nodes of the cluster', () => {
@@ -98,7 +100,7 @@ partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 `,
   )
   expect(finding?.message).toContain('endpoint_snitch and seed_provider')
-  const [edit] = finding!.fixes()[0]!.edits
+  const [edit] = listFixes(finding!)[0]!.edits
   expect(edit?.newText).toContain('- seeds: "10.20.1.11,10.20.1.12"')
 })
 
@@ -263,7 +265,7 @@ describe('the fix for a missing setting uses the most common value', () => {
       (line, i) =>
         `#- db${1000 + i}/cassandra.yaml\ncluster_name: shop\nlisten_address: 10.0.${i >> 7}.${(i % 128) + 1}\n${line}${requiredSettings}`,
     )
-    return getFindings('disk/failures-ignored', files.join(''))[0]!.fixes()[0]!.title
+    return listFixes(getFindings('disk/failures-ignored', files.join(''))[0]!)[0]!.title
   }
   test('counts all nodes', () => {
     const policies = Array.from({ length: 450 }, (_, i) => (i % 3 === 0 ? 'best_effort' : 'die'))
@@ -279,7 +281,7 @@ test('looks for misspellings among the first 500 unknown keys, and still reports
     const others = Array.from({ length: count }, (_, index) => `zzz${index}: 1\n`).join('')
     return getFindings('settings/unknown-key', withVersion('5.0', `${others}concurent_reads: 32\n`))
       .filter(({ message }) => message.includes('concurent_reads'))
-      .flatMap(finding => finding.fixes().map(({ title }) => title))
+      .flatMap(finding => listFixes(finding).map(({ title }) => title))
   }
   expect(getFixTitles(499)).toEqual(['Rename to concurrent_reads'])
   expect(getFixTitles(500)).toEqual(['Comment out concurent_reads'])

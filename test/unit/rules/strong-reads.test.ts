@@ -1,5 +1,7 @@
 /** Tests `strong` in foretell.yaml: which writes it covers, and when it is undecided. */
+
 import { expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../support/check.ts'
 import { createCluster, createKeyspace, type Files, runCheck, runText } from '../simulation/simulation-fixtures.ts'
 
@@ -85,5 +87,5 @@ test.each([
 ])('beside a remote reader with `strong: %s`, a writer gets %i fixes to a local level', (strong, count) => {
   const files = declare(twoSites, ['write: EACH_QUORUM, clients: [west]', inEast(strong)])
   const fixture = Object.entries(files).map(([path, text]) => `#- ${path}\n${text}`)
-  expect(getFindings('failure/lost-with-one-datacenter', fixture.join(''))[0]!.fixes()).toHaveLength(count)
+  expect(listFixes(getFindings('failure/lost-with-one-datacenter', fixture.join(''))[0]!)).toHaveLength(count)
 })

@@ -1,5 +1,7 @@
 /** The exceptions of the rules about truststores, roles and their caches. */
+
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../support/check.ts'
 import { createKeyspace, patchNodes, topology } from './first-fix.ts'
 
@@ -96,7 +98,7 @@ describe('a role with a password', () => {
     ["CREATE USER app WITH PASSWORD 'x';", []],
     ["ALTER ROLE app WITH PASSWORD = 'x';", []],
   ])('%s has findings with a fix: %j', (statement, fixes) => {
-    expect(list(statement).map(finding => finding.fixes().length > 0)).toEqual(fixes)
+    expect(list(statement).map(finding => listFixes(finding).length > 0)).toEqual(fixes)
   })
 })
 

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Finding } from '../../../server/src/core/findings/finding.ts'
-import { formatHelp } from '../../../server/src/core/findings/finding.ts'
+import { formatHelp, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { createSnapshot } from '../../model-check/query-foretell.ts'
 import { exampleKeys, exampleMesh, type LineOverrides, setKeyHook } from '../../support/example-mesh.ts'
 import { parseFixture } from '../../support/fixture.ts'
@@ -49,8 +49,8 @@ describe('two public keys for one interface', () => {
   test('the help asks the host, and only a majority gives a fix', () => {
     const [minority, tie] = [mesh(4, 3), mesh(3, 3)].map(text => findAll(text, /wrong-public-key/)[0]!)
     expect(formatHelp(minority!)).toContain('`wg show wg0 public-key` on db1')
-    expect(minority!.fixes()).toMatchObject([{ safe: false, edits: [{ newText: exampleKeys[0].public }] }])
-    expect(tie!.fixes()).toEqual([])
+    expect(listFixes(minority!)).toMatchObject([{ safe: false, edits: [{ newText: exampleKeys[0].public }] }])
+    expect(listFixes(tie!)).toEqual([])
   })
 
   test('saved output overrules the majority', () => {

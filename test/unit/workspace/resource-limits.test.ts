@@ -4,7 +4,7 @@
  */
 
 import { expect, test } from 'vitest'
-import { formatMessage } from '../../../server/src/core/findings/finding.ts'
+import { formatMessage, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { inputLimits } from '../../../server/src/core/source/limits.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { runCommand } from '../cli/run-command.ts'
@@ -98,7 +98,7 @@ test.each<[string, Files]>([
   ],
 ])('%s', (_, files) => {
   const snapshot = analyze(files)
-  for (const finding of snapshot.findings) finding.fixes()
+  for (const finding of snapshot.findings) listFixes(finding)
   expect([...snapshot.failedRules, ...snapshot.failedFixes]).toEqual([])
   expect(snapshot.nodes).toHaveLength(1)
 })

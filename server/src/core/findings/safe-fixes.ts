@@ -1,11 +1,13 @@
 /** The edits of all safe fixes together, for `--fix`, the editor and upgrades. */
+
 import { countLeading } from '../collections/lists.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { Finding } from './finding.ts'
+import { listFixes } from './finding.ts'
 
 /** Avoids trying the fixes of a finding that has no safe one. */
-export const hasSafeFix = ({ fixes, listUntriedFixes = fixes }: Finding): boolean =>
-  listUntriedFixes().some(({ safe }) => safe) && fixes().some(({ safe }) => safe)
+export const hasSafeFix = (finding: Finding): boolean =>
+  listFixes(finding, 'untried').some(({ safe }) => safe) && listFixes(finding).some(({ safe }) => safe)
 
 /**
  * Combines the safe fixes of the findings into one list of non-overlapping edits. If a finding has several safe fixes,
@@ -15,7 +17,7 @@ export function collectSafeFixEdits(findings: readonly Finding[]): readonly Text
   const accepted: TextEdit[] = []
   const acceptedByPath = new Map<string, TextEdit[]>()
   for (const finding of findings) {
-    const fix = finding.requireFixes('safe').find(candidate => candidate.safe)
+    const fix = listFixes(finding, 'safe').find(candidate => candidate.safe)
     if (!fix) continue
     if (fix.edits.some(edit => hasConflict(edit, acceptedByPath.get(edit.span.file.path) ?? []))) continue
     for (const edit of fix.edits) {

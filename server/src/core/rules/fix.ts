@@ -57,7 +57,7 @@ export interface Fix {
 }
 
 /** The information that a fix can use in addition to its rule's subject. */
-export interface FixContext {
+export interface FixContext extends FixRequest {
   /**
    * Returns all nodes of a node's cluster, as the same array for each of them. A fix that inserts a value prefers the
    * value of these nodes to the default.
@@ -65,10 +65,17 @@ export interface FixContext {
   readonly getClusterNodes: (node: Node) => readonly Node[]
   /** Finds the interface that a [Peer] section refers to, if its file is in the workspace. */
   readonly findRemoteInterface: (section: WireGuardPeer) => MeshInterface | undefined
-  /** In a large deployment, only the first findings of a rule get fixes, unless the fixes are required. */
-  readonly required?: RequiredFixes
   /** Called with the id of a rule whose fixes are missing because creating them threw. */
   readonly onFixError: (ruleId: string) => void
 }
 
-export type RequiredFixes = 'safe' | 'all'
+/**
+ * Fixes can take long, because each is mapped to its template and tried on a copy of the workspace. A count needs the
+ * `untried` ones, a report the `affordable` ones, `--fix` every `safe` one, and the light bulb `all`.
+ */
+export type FixNeed = 'untried' | 'affordable' | 'safe' | 'all'
+
+export interface FixRequest {
+  /** Defaults to `affordable`, which in a large deployment are those of the first findings of each rule. */
+  readonly need?: FixNeed | undefined
+}

@@ -1,6 +1,7 @@
 /** Withdraws the fixes that are right only if a leftover section and file are the two ends of one tunnel. */
 
 import type { RawFinding } from '../findings/finding.ts'
+import { noFixes } from '../findings/revise-finding.ts'
 import { interfaceTunnelEntity } from '../model/entity.ts'
 import type { Mesh } from '../model/mesh/mesh.ts'
 import { isLeftoverPair } from '../model/mesh/mesh-queries.ts'
@@ -13,5 +14,5 @@ export function dropLeftoverFixes(findings: readonly RawFinding[], mesh: Mesh | 
         [...entities, ...relatedEntities].includes(interfaceTunnelEntity(iface, remote!)) ||
         (span.file === iface.file.file && related.some(other => other.span.file === remote!.file.file)),
     )
-  return findings.map(finding => (comparesEnds(finding) ? { ...finding, fixes: () => [] } : finding))
+  return findings.map(finding => (comparesEnds(finding) ? { ...finding, fixes: noFixes } : finding))
 }

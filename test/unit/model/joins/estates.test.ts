@@ -1,5 +1,7 @@
 /** What keeps the results of a large repository true and short. */
+
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../../server/src/core/findings/finding.ts'
 import { serializeBaseline } from '../../../../server/src/core/findings/stored/baseline.ts'
 import { analyzeFixture, buildSnapshot, getFindings } from '../../../support/check.ts'
 import { parseFixture } from '../../../support/fixture.ts'
@@ -49,7 +51,7 @@ test('more than three infos of a rule take one line', async () => {
 
 test('a datacenter that only some keyspaces use is not offered to the others', () => {
   const files = `#- cluster: 2x3\n#- schema.cql\n${keyspace('reports', "'dc1': 3, 'dc2': 3")}${keyspace('cards')}`
-  expect(getFindings('replication/datacenter-left-out', files).flatMap(({ fixes }) => fixes())).toEqual([])
+  expect(getFindings('replication/datacenter-left-out', files).flatMap(finding => listFixes(finding))).toEqual([])
   expect(getFindings('replication/datacenter-left-out', files + keyspace('users'))).toEqual([])
 })
 

@@ -1,6 +1,7 @@
 /** The [Peer] section that a fix adds has a placeholder for each value that no file shows. */
 
 import { expect, test } from 'vitest'
+import { listFixes } from '../../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../../support/check.ts'
 import { keys, listFixedLines, writeHost, writePeer, writeTunnel } from '../../../support/plain-hosts.ts'
 
@@ -20,7 +21,7 @@ test.each<[string, string, readonly string[]]>([
   ['no port', withPreshared().replace(/ListenPort.*\n/, ''), [key, allowed, preshared]],
 ])('the section for a host with %s', (_, tunnel, lines) => {
   const [finding] = getFindings('mesh/one-sided-peer', writeMesh(writeTunnel(1, [3]), tunnel, writeTunnel(3, [1])))
-  const settings = listFixedLines(finding!.fixes()[0]).filter(line => /^db1: \w*(Key|IPs|Endpoint) /.test(line))
+  const settings = listFixedLines(listFixes(finding!)[0]).filter(line => /^db1: \w*(Key|IPs|Endpoint) /.test(line))
   expect(settings.toSorted()).toEqual(lines.map(line => `db1: ${line}`).sort())
 })
 

@@ -1,6 +1,7 @@
 /** Datacenters that were left as they were copied, outside cassandra-rackdc.properties. */
 
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../../server/src/core/findings/finding.ts'
 import { listFixedLines } from '../../../support/plain-hosts.ts'
 import { findCopies, testRows, writeCluster } from './locations.ts'
 
@@ -38,7 +39,7 @@ datastax-java-driver.basic {
   })
 
   test('is replaced within its quotes', () => {
-    expect(listFixedLines(findCopies(stale)[0]!.fixes()[0])).toEqual([
+    expect(listFixedLines(listFixes(findCopies(stale)[0]!)[0])).toEqual([
       'faro-app: load-balancing-policy.local-datacenter = "faro"',
     ])
   })

@@ -1,6 +1,7 @@
 /** A host that still has an address of its original gets its rack from the same finding. */
 
 import { expect, test } from 'vitest'
+import { listFixes } from '../../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../../support/check.ts'
 import { listenOn, listFixedLines } from '../../../support/plain-hosts.ts'
 import { writeCluster } from './locations.ts'
@@ -56,6 +57,9 @@ test.each<readonly [string, string, string, ...string[]]>([
   ['unless the RF needs no further rack', alone(2), 'Set rpc_address to 10.8.0.3', 'db3: rpc_address: 10.8.0.3'],
 ])('%s', (_, text, action, ...lines) => {
   const { help, fixes } = getFindings('identity/unfinished-copy', text).at(-1)!
-  expect([help.split('. Make that change only if ')[0], listFixedLines(fixes()[0])]).toEqual([action, lines])
+  expect([help.split('. Make that change only if ')[0], listFixedLines(listFixes({ fixes })[0])]).toEqual([
+    action,
+    lines,
+  ])
   expect(help.includes('its data directory is empty')).toBe(lines.length > 1)
 })

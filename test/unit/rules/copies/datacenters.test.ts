@@ -1,6 +1,7 @@
 /** When a datacenter is reported as copied, when a help only asks about it, and when it is left alone. */
 
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../../server/src/core/findings/finding.ts'
 import { listFixedLines } from '../../../support/plain-hosts.ts'
 import { askDc, askRack, findCopies, type Layout, testRows, writeCluster } from './locations.ts'
 
@@ -78,6 +79,6 @@ describe('a datacenter', () => {
         { property: 'rack', value: 'r2' },
       ],
     })
-    expect(listFixedLines(copy!.fixes()[0])).toEqual(['far2: dc=faro', 'far2: rack=r2'])
+    expect(listFixedLines(listFixes(copy!)[0])).toEqual(['far2: dc=faro', 'far2: rack=r2'])
   })
 })

@@ -1,6 +1,7 @@
 /** A copied WireGuard file lists its new host as a peer, where it should list the original. */
 
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../../support/check.ts'
 import { keys, listFixedLines, writeHost, writePeer, writeTunnel } from '../../../support/plain-hosts.ts'
 
@@ -130,6 +131,6 @@ describe('the fix', () => {
   ])('%s', (_, changes, lines, unknown) => {
     const [copy] = findCopies(changes)
     expect(copy!.help).toBe(unknown ? `${action}. No file has the ${unknown} of db1, so you must fill that in` : action)
-    expect(listFixedLines(copy!.fixes()[0])).toEqual(lines.map(line => `db2: ${line}`))
+    expect(listFixedLines(listFixes(copy!)[0])).toEqual(lines.map(line => `db2: ${line}`))
   })
 })

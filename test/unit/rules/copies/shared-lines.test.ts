@@ -1,6 +1,7 @@
 /** Which shared lines make a host a copy, and what its help and its fix then do. */
 
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../../support/check.ts'
 import { listenOn, listFixedLines, writeHost, writePeer, writeTunnel } from '../../../support/plain-hosts.ts'
 import { printOnFixture } from '../../../support/run-fixture.ts'
@@ -190,8 +191,8 @@ describe('the help and the fix', () => {
     ],
   ])('%s', (_, hosts, help, lines) => {
     const [copy] = findCopies(hosts)
-    expect([copy!.help, listFixedLines(copy!.fixes()[0])]).toEqual([help, lines])
-    expect(copy!.fixes().map(({ safe }) => safe)).not.toContain(true)
+    expect([copy!.help, listFixedLines(listFixes(copy!)[0])]).toEqual([help, lines])
+    expect(listFixes(copy!).map(({ safe }) => safe)).not.toContain(true)
   })
 
   test.each([

@@ -1,6 +1,7 @@
 /** What becomes of the other findings beside an unfinished copy, or beside a location that may have been copied. */
 
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../../server/src/core/findings/finding.ts'
 import { type Files, type Flaw, spoil } from '../../../scenarios/mending/first-draft.ts'
 import { exampleHostConfig, exampleKeys } from '../../../support/example-mesh.ts'
 import { healthyCluster } from '../../../support/fixture.ts'
@@ -168,9 +169,9 @@ describe('in two datacenters', () => {
     expect(
       Object.fromEntries(doubted.map(wordFinding).map(({ rule, help }) => [rule, help.split('. Otherwise, ')[0]])),
     ).toEqual(expected)
-    expect(doubted.flatMap(({ fixes }) => fixes()).filter(({ safe, caution }) => safe || caution !== 'guess')).toEqual(
-      [],
-    )
+    expect(
+      doubted.flatMap(finding => listFixes(finding)).filter(({ safe, caution }) => safe || caution !== 'guess'),
+    ).toEqual([])
   })
 })
 

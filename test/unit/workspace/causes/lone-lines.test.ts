@@ -1,6 +1,7 @@
 /** A line on which one node differs from the rest of its datacenter gets one finding, and the way back. */
 
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../../server/src/core/findings/finding.ts'
 import { applyBaseline } from '../../../../server/src/core/findings/stored/baseline.ts'
 import { applyEdits } from '../../../../server/src/core/source/text-edit.ts'
 import { createWorkspace } from '../../../../server/src/core/workspace/workspace.ts'
@@ -62,7 +63,7 @@ test.each<[string, string | RegExp, string, string]>([
   const added = listAdded(files).filter(({ span, severity }) => span.file.path.endsWith(name) && severity !== 'hint')
   expect(added.map(({ severity, rule }) => `${severity} ${rule}`)).toEqual([expected])
 
-  const { edits, safe } = added[0]!.fixes()[0]!
+  const { edits, safe } = listFixes(added[0]!)[0]!
   expect(safe).toBe(false)
   expect(listLines(files.map(file => ({ ...file, text: applyEdits(file, edits) })))).toEqual(listLines(healthy))
 })
@@ -84,7 +85,7 @@ test.each([
   ['require_client_auth: false', 'require_client_auth: true'],
 ])('%s as "%s" gets an info without a fix', (from, to) => {
   const lone = listAdded(edit('cassandra.yaml', from, to)).filter(({ rule }) => rule === 'drift/odd-one-out')
-  expect(lone.map(finding => [finding.severity, finding.fixes()])).toEqual([['info', []]])
+  expect(lone.map(finding => [finding.severity, listFixes(finding)])).toEqual([['info', []]])
 })
 
 test('two nodes that differ from the rest are not alone', () => {

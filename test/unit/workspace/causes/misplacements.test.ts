@@ -1,6 +1,7 @@
 /** For which keyspaces the advice on the design waits for a mistake, and whether their fixes wait too. */
 
 import { expect, test } from 'vitest'
+import { listFixes } from '../../../../server/src/core/findings/finding.ts'
 import type { Files, Flaw } from '../../../scenarios/mending/first-draft.ts'
 import {
   addSetting,
@@ -27,7 +28,7 @@ function listWaiting(files: Files, rule: string): readonly string[] {
   return advice.map(wordFinding).flatMap(({ help, entities: [subject], fixes }) => {
     const [, path] = /^First fix the problem in (\S+):/.exec(help) ?? []
     return path
-      ? `${subject && 'name' in subject && subject.name} for ${path}${fixes().length > 0 ? ', with its fix' : ''}`
+      ? `${subject && 'name' in subject && subject.name} for ${path}${listFixes({ fixes }).length > 0 ? ', with its fix' : ''}`
       : []
   })
 }

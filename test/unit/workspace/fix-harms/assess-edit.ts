@@ -1,7 +1,9 @@
 /** Assesses an edit that no rule has to propose, so that a test can vary one fact at a time. */
 
+import { finishedTask } from '../../../../server/src/core/control-flow/task.ts'
 import { createEntityResolver } from '../../../../server/src/core/findings/entity-names.ts'
 import type { RawFinding } from '../../../../server/src/core/findings/finding.ts'
+import { listAdviceHarms } from '../../../../server/src/core/findings/finding.ts'
 import type { FixHarm } from '../../../../server/src/core/rules/fix-harm.ts'
 import { createSpan, type Span } from '../../../../server/src/core/source/span.ts'
 import type { TextEdit } from '../../../../server/src/core/source/text-edit.ts'
@@ -47,7 +49,7 @@ export const createFinding = (
   related: [],
   entities: clusters.slice(0, 1),
   relatedEntities: [],
-  fixes: () => [{ title: 'Edit', edits, safe: true }],
+  fixes: () => finishedTask([{ title: 'Edit', edits, safe: true }]),
   ...fields,
 })
 
@@ -63,7 +65,7 @@ export const createContext = (
 
 export function assessEdit(snapshot: Snapshot, edits: readonly TextEdit[], base?: string): readonly FixHarm[] {
   const context = createContext(snapshot, [], base ? load(base) : undefined)
-  return assessFixes(createFinding(snapshot, edits), context).listAdviceHarms!()
+  return listAdviceHarms(assessFixes(createFinding(snapshot, edits), context))
 }
 
 export function listHarms(fixture: string, edit: Edit, base?: string): readonly FixHarm[] {

@@ -1,7 +1,10 @@
 /** Tests the harms that depend on the finding of a fix, or on the findings around it. */
 
 import { expect, test } from 'vitest'
+import { runToCompletion } from '../../../../server/src/core/control-flow/task.ts'
 import type { RawFinding } from '../../../../server/src/core/findings/finding.ts'
+import { listAdviceHarms } from '../../../../server/src/core/findings/finding.ts'
+import { noFixes } from '../../../../server/src/core/findings/revise-finding.ts'
 import { nodeSettingEntity } from '../../../../server/src/core/model/entity.ts'
 import { assessFixes } from '../../../../server/src/core/workspace/fix-harms/assess-fixes.ts'
 import { createContext, createFinding, type Edit, findSpans, formatHarms, load, toTextEdits } from './assess-edit.ts'
@@ -31,8 +34,7 @@ function copiesError(
     own.map(fault => createFinding(snapshot, toTextEdits(snapshot, [`db${i + 1}`, key, '']), fault)),
   )
   const edits = [edit, ['db2', 'prod', '"prod"'] as const].flatMap(one => toTextEdits(snapshot, one))
-  const harms = assessFixes(createFinding(snapshot, edits, fields), createContext(snapshot, findings))
-    .listAdviceHarms!()
+  const harms = listAdviceHarms(assessFixes(createFinding(snapshot, edits, fields), createContext(snapshot, findings)))
   return formatHarms(harms) === 'certainly copies-error'
 }
 
@@ -82,9 +84,8 @@ test.each<[Edit, boolean]>([
 ])('whether %j stays safe', (edit, safe) => {
   const snapshot = load(hosts)
   const context = createContext(snapshot)
-  expect(assessFixes(createFinding(snapshot, toTextEdits(snapshot, edit)), context).fixes(context.names)[0]!.safe).toBe(
-    safe,
-  )
+  const { fixes } = assessFixes(createFinding(snapshot, toTextEdits(snapshot, edit)), context)
+  expect(runToCompletion(fixes(context.names))[0]!.safe).toBe(safe)
 })
 
 test.each([
@@ -93,14 +94,14 @@ test.each([
 ])('a new name lets %s run', (script, harms) => {
   const snapshot = load(`#- V1_a.cql\n${script}\n`)
   const finding = createFinding(snapshot, toTextEdits(snapshot, ['V1', 'DROP', 'DROP']), { newName: 'V1__a.cql' })
-  expect(formatHarms(assessFixes(finding, createContext(snapshot)).listAdviceHarms!())).toBe(harms)
+  expect(formatHarms(listAdviceHarms(assessFixes(finding, createContext(snapshot))))).toBe(harms)
 })
 
 test('a help without a fix has the harm of the value that it changes', () => {
   const snapshot = load(hosts)
   const changesStored = [{ nodes: snapshot.nodes.slice(1), property: 'rack' } as const]
-  const finding = createFinding(snapshot, toTextEdits(snapshot, copy), { fixes: () => [], changesStored })
-  expect(formatHarms(assessFixes(finding, createContext(snapshot)).listAdviceHarms!())).toBe(
+  const finding = createFinding(snapshot, toTextEdits(snapshot, copy), { fixes: noFixes, changesStored })
+  expect(formatHarms(listAdviceHarms(assessFixes(finding, createContext(snapshot))))).toBe(
     'changes-stored-value db2 from r1 to undefined',
   )
 })
@@ -114,13 +115,13 @@ test.each([
   const harmless = createFinding(snapshot, toTextEdits(snapshot, copy))
   const findings = [
     harmless,
-    { ...harmless, fixes: () => [] },
+    { ...harmless, fixes: noFixes },
     ...keys.map(key =>
       createFinding(snapshot, [...toTextEdits(snapshot, ['db2', key, `# ${key}`]), ...toTextEdits(snapshot, copy)]),
     ),
   ]
   const context = createContext(snapshot, findings)
-  expect(findings.slice(0, 3).map(finding => formatHarms(assessFixes(finding, context).listAdviceHarms!()))).toEqual([
+  expect(findings.slice(0, 3).map(finding => formatHarms(listAdviceHarms(assessFixes(finding, context))))).toEqual([
     '',
     '',
     harms,
@@ -149,6 +150,6 @@ test('each fix in a script is assessed, however many mention seeds', () => {
   const findings = tables.map(table =>
     createFinding(snapshot, toTextEdits(snapshot, ['schema', `DORP ${table}`, `DROP ${table}`])),
   )
-  const harms = assessFixes(findings[0]!, createContext(snapshot, findings)).listAdviceHarms!()
+  const harms = listAdviceHarms(assessFixes(findings[0]!, createContext(snapshot, findings)))
   expect(formatHarms(harms)).toBe('deletes-data table seed_0')
 })

@@ -1,6 +1,7 @@
 /** Tests a cassandra.yaml with so many findings of one rule that parsing it again for each would be slow. */
+
 import { expect, test } from 'vitest'
-import { formatHelp } from '../../../../server/src/core/findings/finding.ts'
+import { formatHelp, listFixes } from '../../../../server/src/core/findings/finding.ts'
 import { buildSnapshot, getFindings } from '../../../support/check.ts'
 import { parseFixture } from '../../../support/fixture.ts'
 
@@ -10,7 +11,7 @@ test('a fix keeps its condition among many findings of its rule', () => {
     const fixture = `#- cluster: 1x3\n#- dc1/db3/cassandra.yaml (patch, without cluster_name)\ncluster_nam: other\n${others}`
     const fixes = buildSnapshot(parseFixture(fixture))
       .findings.flatMap(({ occurrences }) => occurrences)
-      .flatMap(finding => finding.fixes())
+      .flatMap(finding => listFixes(finding))
     const { title, safe } = fixes.find(({ edits }) => edits[0]!.newText === 'cluster_name')!
     return { title, safe }
   }

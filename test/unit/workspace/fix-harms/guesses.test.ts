@@ -1,6 +1,7 @@
 /** Which fixes are guesses, which need a person's choice even in a cluster that has never run. */
 
 import { expect, test } from 'vitest'
+import { listFixes } from '../../../../server/src/core/findings/finding.ts'
 import type { Files } from '../../../scenarios/mending/first-draft.ts'
 import { addSetting, checkDraft, writeSmallDraft } from '../../../support/small-draft.ts'
 
@@ -33,6 +34,6 @@ test.each<[string, string, Files, string | undefined]>([
     undefined,
   ],
 ])('the fix of %s', (_, rule, files, caution) => {
-  const fixes = checkDraft(files).findings.flatMap(finding => (finding.rule === rule ? finding.fixes() : []))
+  const fixes = checkDraft(files).findings.flatMap(finding => (finding.rule === rule ? listFixes(finding) : []))
   expect(fixes.map(fix => fix.caution)).toEqual([caution])
 })

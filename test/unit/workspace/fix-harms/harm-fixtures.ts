@@ -1,7 +1,7 @@
 /** Workspaces and views of their findings, for the tests of what a fix can harm. */
 
 import type { Finding } from '../../../../server/src/core/findings/finding.ts'
-import { formatHelp } from '../../../../server/src/core/findings/finding.ts'
+import { formatHelp, listFixes } from '../../../../server/src/core/findings/finding.ts'
 import { buildTracedSnapshot } from '../../../support/check.ts'
 import { parseFixture } from '../../../support/fixture.ts'
 import {
@@ -36,7 +36,7 @@ export const listFindings = (fixture: string): readonly Finding[] => buildTraced
 export function findAdvice(rule: string, fixture: string): { help: string; titles: string[]; isSafe: boolean } {
   const finding = listFindings(fixture).find(other => other.rule === rule)
   if (!finding) throw new Error(`no finding of ${rule}`)
-  const fixes = finding.requireFixes('all')
+  const fixes = listFixes(finding, 'all')
   return { help: formatHelp(finding), titles: fixes.map(({ title }) => title), isSafe: fixes.some(({ safe }) => safe) }
 }
 

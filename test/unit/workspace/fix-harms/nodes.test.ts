@@ -1,7 +1,7 @@
 /** Tests the conditions of fixes that change what a node stores or which ring it joins, and what withdraws them. */
 
 import { describe, expect, test } from 'vitest'
-import { formatHelp } from '../../../../server/src/core/findings/finding.ts'
+import { formatHelp, listFixes } from '../../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../../support/check.ts'
 import { formatDescribeCluster, type RunningNode } from '../../../support/saved-outputs.ts'
 import { runCommand } from '../../cli/run-command.ts'
@@ -37,7 +37,7 @@ describe('a misspelled datacenter', () => {
 
   test('needs only the fix if saved output shows the node with the right name', () => {
     const findings = listFindings(typo + saveStatus('status.txt', runningNodes))
-    const titles = findings.flatMap(finding => finding.fixes().map(({ title }) => title))
+    const titles = findings.flatMap(finding => listFixes(finding).map(({ title }) => title))
     expect(titles).toContain('Set datacenter to dc1')
     expect([...titles, ...findings.map(finding => formatHelp(finding))].join()).not.toMatch(/last ran|empty its/)
   })
@@ -86,7 +86,7 @@ describe('a wrong cluster name', () => {
   test('has no fix if saved output shows the node in a ring of its own', () => {
     const own = `#- db4.txt\n${formatDescribeCluster([fourth], {}, 'prdo')}${saveStatus('', [fourth]).slice(4)}`
     const findings = listFindings(cluster + rename('prdo') + withoutFourth + own)
-    expect(findings.flatMap(finding => finding.fixes()).filter(({ title }) => title.includes('to prod'))).toEqual([])
+    expect(findings.flatMap(finding => listFixes(finding)).filter(({ title }) => title.includes('to prod'))).toEqual([])
   })
 })
 

@@ -1,6 +1,8 @@
 /** Tests that a deployment is rendered again only for the helps and fixes that are read, and in steps if prepared. */
+
 import { expect, test } from 'vitest'
 import { runToCompletion } from '../../../../server/src/core/control-flow/task.ts'
+import { listFixes } from '../../../../server/src/core/findings/finding.ts'
 import { prepareHelp } from '../../../../server/src/core/workspace/fix-harms/state-harms.ts'
 import { createWorkspace } from '../../../../server/src/core/workspace/workspace.ts'
 import { ansibleSite, toSourceFiles } from '../../../support/ansible-site.ts'
@@ -54,12 +56,12 @@ test('prepared fixes are the same, and need no further model', () => {
   const path = 'roles/cassandra/defaults/main.yml'
   const texts = { ...ansibleSite, [path]: 'snitch: SimpleSnitch\nreads: 1\n' }
   const [plain, prepared] = [check(texts, path, false), check(texts, path, false)]
-  const listFixes = ({ findings }: typeof plain) =>
-    findings.flatMap(({ requireFixes }) => requireFixes('all').map(({ title, edits }) => ({ title, edits })))
+  const listOwnFixes = ({ findings }: typeof plain) =>
+    findings.flatMap(finding => listFixes(finding, 'all').map(({ title, edits }) => ({ title, edits })))
 
-  for (const { prepare } of prepared.findings) runToCompletion(prepare('all'))
+  for (const { fixes } of prepared.findings) runToCompletion(fixes({ need: 'all' }))
   expect(prepared.wasBuilt()).toBe(true)
-  expect(listFixes(prepared)).toEqual(listFixes(plain))
-  expect(listFixes(prepared)).not.toEqual([])
+  expect(listOwnFixes(prepared)).toEqual(listOwnFixes(plain))
+  expect(listOwnFixes(prepared)).not.toEqual([])
   expect(prepared.wasBuilt()).toBe(false)
 })

@@ -1,6 +1,7 @@
 /** Tests the fixes of CQL scripts that may have run, that move replicas, or that would start to delete data. */
 
 import { describe, expect, test } from 'vitest'
+import { listFixes } from '../../../../server/src/core/findings/finding.ts'
 import { createEmptyProjectConfig } from '../../../../server/src/core/project-config/foretell-yaml.ts'
 import { createSpan } from '../../../../server/src/core/source/span.ts'
 import { listScriptHarms } from '../../../../server/src/core/workspace/fix-harms/script-harms.ts'
@@ -32,7 +33,7 @@ describe('a migration', () => {
   test('that a pull request adds has not been applied', () => {
     const edit = `#- cassandra: 4.1\n#- db/V1__carts.cql\n${newTable}#- edit\n#- db/V2__old.cql\n${oldTable.replace('carts', 'old')}`
     const [finding] = getFindings(rule, edit)
-    expect([finding!.help, finding!.fixes()[0]!.title].join()).not.toContain('applied')
+    expect([finding!.help, listFixes(finding!)[0]!.title].join()).not.toContain('applied')
   })
 
   test('differs from a script that no tool records', () => {
@@ -57,7 +58,7 @@ describe('a comment that makes cqlsh reject the statement below it', () => {
   test.each(['# Empty it\nTRUNCATE shop.carts;', '# One row\nDELETE FROM shop.carts WHERE id = 1;'])(
     'has no safe fix in %j',
     script => {
-      const fixes = listFindings(`#- schema.cql\n${newTable}${script}\n`).flatMap(finding => finding.fixes())
+      const fixes = listFindings(`#- schema.cql\n${newTable}${script}\n`).flatMap(finding => listFixes(finding))
       expect(fixes.filter(({ safe }) => safe)).toEqual([])
     },
   )

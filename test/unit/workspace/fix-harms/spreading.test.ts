@@ -1,7 +1,7 @@
 /** Tests that no fix carries a mistake to a line that is right. */
 
 import { expect, test } from 'vitest'
-import { isErrorOrWarning } from '../../../../server/src/core/findings/finding.ts'
+import { isErrorOrWarning, listFixes } from '../../../../server/src/core/findings/finding.ts'
 import { exampleKeys } from '../../../support/example-mesh.ts'
 import { runCommand } from '../../cli/run-command.ts'
 import { findAdvice, formatSchema, listFindings, toFiles } from './harm-fixtures.ts'
@@ -16,7 +16,7 @@ test.each([
   ['auto_snapshot', 'false', 'true'],
 ])('if five nodes have %s %s, the sixth is not blamed', (key, wrong, right) => {
   const findings = listFindings(cluster + patch('*', `${key}: ${wrong}`) + patch('db6', `${key}: ${right}`))
-  const edits = findings.flatMap(finding => finding.requireFixes('all')).flatMap(fix => fix.edits)
+  const edits = findings.flatMap(finding => listFixes(finding, 'all')).flatMap(fix => fix.edits)
   expect(edits.filter(({ span, newText }) => span.file.path.includes('db6') && newText.endsWith(wrong))).toEqual([])
   const blaming = findings.filter(finding => isErrorOrWarning(finding) && finding.span.file.path.includes('db6'))
   expect(blaming.map(({ rule }) => rule)).toEqual([])

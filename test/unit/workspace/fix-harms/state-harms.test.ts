@@ -1,9 +1,10 @@
 /** Tests which conditions and which advice a help gets for its harms, and which fixes are withdrawn. */
 
 import { expect, test } from 'vitest'
+import { finishedTask } from '../../../../server/src/core/control-flow/task.ts'
 import { getHelp } from '../../../../server/src/core/findings/advice.ts'
 import type { Finding } from '../../../../server/src/core/findings/finding.ts'
-import { formatHelp } from '../../../../server/src/core/findings/finding.ts'
+import { formatHelp, listFixes } from '../../../../server/src/core/findings/finding.ts'
 import type { Cluster } from '../../../../server/src/core/model/cluster/cluster.ts'
 import type { FixHarm } from '../../../../server/src/core/rules/fix-harm.ts'
 import type { MissedGoal } from '../../../../server/src/core/rules/rule.ts'
@@ -14,13 +15,11 @@ import { formatHosts, formatSchema, type Host, saveRing } from './harm-fixtures.
 function state(harms: readonly FixHarm[], fields: Partial<Finding> = {}): Finding {
   const snapshot = load(formatSchema(3))
   const edits = toTextEdits(snapshot, ['schema', '3', '5'])
-  const fixes = () => [{ title: 'Edit', safe: false, edits, harms }]
+  const fixes = () => finishedTask([{ title: 'Edit', safe: false, edits, harms }])
   const occurrence = {
     ...createFinding(snapshot, edits),
     fixes,
-    prepare: function* () {},
-    requireFixes: fixes,
-    listAdviceHarms: () => harms,
+    findAdviceHarms: () => finishedTask(harms),
     ...fields,
   }
   return stateHarms({
@@ -101,8 +100,8 @@ test('a help that names a plan needs no condition', () => {
 test('a title states each harm that is still possible, and a certain harm withdraws the fix', () => {
   const restated = stateHarms(state([deletion, migration]), harm => harm === deletion)
   expect(formatHelp(restated)).toBe('Edit it. Take care, because that lets the script delete table a')
-  expect(restated.fixes().map(({ title }) => title)).toEqual(['Edit (lets the script delete table a)'])
-  expect(state([deletion, copy]).fixes()).toEqual([])
+  expect(listFixes(restated).map(({ title }) => title)).toEqual(['Edit (lets the script delete table a)'])
+  expect(listFixes(state([deletion, copy]))).toEqual([])
 })
 
 /** Three healthy hosts come first. */

@@ -2,6 +2,7 @@
 
 import { listEdits, type ModelComparison } from '../../changes/comparison.ts'
 import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
+import { listFixes } from '../../findings/finding.ts'
 import { reviseFinding } from '../../findings/revise-finding.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { giveOnlyEdit } from '../../workspace/first-start/undeployed-findings.ts'
@@ -18,7 +19,7 @@ export function markNewKeyspaces(added: readonly Finding[], comparison: ModelCom
 
   const reduce = (occurrence: FindingOccurrence): Partial<Finding> => {
     const unstated = occurrence.unstated ?? occurrence
-    const changes = giveOnlyEdit(occurrence, () => unstated.fixes())
+    const changes = giveOnlyEdit(occurrence, () => listFixes(unstated))
     return { ...changes, unstated: { ...unstated, isUndeployed: true } }
   }
   return added.map(finding =>

@@ -10,6 +10,7 @@ import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { RawFinding } from '../finding.ts'
+import { noFixes } from '../revise-finding.ts'
 
 /**
  * Drops the rejections and the fixes in a schema record. A record is never executed, so Cassandra rejects nothing in
@@ -27,7 +28,7 @@ export function filterUnexecutedSchemas(
     const isRecord = records.has(span.file) || (isRendered(span.file) && isInOutput(span))
     if (!isRecord || rule === 'syntax/merge-conflict') return finding
     const isAboutExecution = effect === 'refuses' || rule === 'migration/refused-after-upgrade'
-    return isAboutExecution ? [] : { ...finding, fixes: () => [] }
+    return isAboutExecution ? [] : { ...finding, fixes: noFixes }
   })
 }
 

@@ -13,7 +13,7 @@ import { type Assumption, type Basis, certain, getBasis, isUsable, type Joined }
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { EntityResolver } from '../entity-names.ts'
 import type { RawFinding } from '../finding.ts'
-import { addDetail } from '../revise-finding.ts'
+import { addDetail, mapRawFixes } from '../revise-finding.ts'
 import { ruleById } from '../rule-by-id.ts'
 import { sanitizeMessage } from '../sanitize-message.ts'
 import { isAdvice } from './applicability.ts'
@@ -124,7 +124,7 @@ export function stateAssumptions(finding: RawFinding): RawFinding {
     ...finding,
     headline,
     ...addDetail(finding, ...sentences),
-    fixes: context => finding.fixes(context).map(fix => doubtFix(fix, needsNoAssumption)),
+    ...mapRawFixes(finding, fixes => fixes.map(fix => doubtFix(fix, needsNoAssumption))),
   }
 }
 

@@ -52,8 +52,6 @@ function showAtRoot(group: readonly Finding[]): Finding {
     ),
     advice: (wording ? propose(lead, 'root', { text: sanitizeMessage(wording.help) }) : lead).advice,
     fixes: occurrence.fixes,
-    requireFixes: occurrence.requireFixes,
-    prepare: occurrence.prepare,
   }
 
   const consequences = group.flatMap(finding => finding.consequences ?? [])

@@ -12,7 +12,6 @@ import type { CauseContext } from './cause-context.ts'
 export const mapToSources = (raw: RawFinding, { snapshot, harms }: CauseContext): readonly RawFinding[] =>
   mapFixesToSources([assessFixes(raw, harms)], snapshot).flatMap(finding => mapFindingToSource(finding, true))
 
-export function* getFirstFix({ fixes, prepareFixes }: RawFinding, context: FixContext): Task<Fix | undefined> {
-  yield* prepareFixes?.(context) ?? []
-  return fixes(context)[0]
+export function* getFirstFix({ fixes }: RawFinding, context: FixContext): Task<Fix | undefined> {
+  return (yield* fixes(context))[0]
 }

@@ -2,6 +2,7 @@
 
 import { lazy, memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import { runToCompletion } from '../../control-flow/task.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
 import { isAboutDraft } from '../../findings/faults.ts'
 import { isErrorOrWarning, type RawFinding } from '../../findings/finding.ts'
@@ -82,7 +83,7 @@ const isDrift = ({ rule, severity }: RawFinding): boolean =>
  * its seeds, but their list is right.
  */
 function blamesOtherLine(finding: RawFinding, span: Span, names: EntityResolver): boolean {
-  const edits = finding.fixes(names)[0]?.edits ?? []
+  const edits = runToCompletion(finding.fixes(names))[0]?.edits ?? []
   const replacesOtherValue = (edit: TextEdit): boolean =>
     edit.span.end > edit.span.start && edit.newText !== '' && getLineKey(edit.span) !== getLineKey(span)
   return edits.length > 0 && edits.every(replacesOtherValue)
