@@ -1,7 +1,6 @@
 /** The last lines of `foretell check`: what `--fix` did, or what it could do. */
 
-import type { Finding } from '../core/findings/finding.ts'
-import { listFixes } from '../core/findings/finding.ts'
+import { type Finding, listFixes } from '../core/findings/finding.ts'
 import { hasSafeFix } from '../core/findings/safe-fixes.ts'
 import { foldConsequences } from '../core/findings/views/consequences.ts'
 import { escapeControlCharacters, quoteShellWord } from '../core/format/escape.ts'

@@ -1,8 +1,7 @@
 /** A keyspace that an edit creates, or that its script drops first, has no data, so its helps give only the edit. */
 
 import { listEdits, type ModelComparison } from '../../changes/comparison.ts'
-import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
-import { listFixes } from '../../findings/finding.ts'
+import { type Finding, type FindingOccurrence, listFixes } from '../../findings/finding.ts'
 import { reviseFinding } from '../../findings/revise-finding.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { giveOnlyEdit } from '../../workspace/first-start/undeployed-findings.ts'

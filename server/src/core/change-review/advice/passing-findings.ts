@@ -7,16 +7,11 @@ import { qualify } from '../../findings/advice.ts'
 import type { Finding } from '../../findings/finding.ts'
 import { reviseFinding } from '../../findings/revise-finding.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-
-interface FollowedProcedure {
-  readonly name: string
-  readonly isOutOfOrder: boolean
-  readonly getEndState: () => Snapshot | undefined
-}
+import type { RecognizedProcedure } from '../steps/recognize-procedures.ts'
 
 export function markPassingFindings(
   added: readonly Finding[],
-  procedures: readonly FollowedProcedure[],
+  procedures: readonly RecognizedProcedure[],
   after: Snapshot,
 ): readonly Finding[] {
   const followed = procedures.filter(({ isOutOfOrder }) => !isOutOfOrder)

@@ -79,7 +79,9 @@ function* matchValues([start, ...states]: readonly Snapshot[], edit: Edit): Task
   // A new node comes from the user's files, so it differs from them only in what passes through stages.
   const newNodes = new Set(own.flatMap(({ unitId, change }) => (change.kind === 'node-added' ? unitId : [])))
   const gaps = yield* mapInSteps(states, 'comparing steps', state =>
-    listDifferences(state, edit.edited, edit).filter(gap => planned.has(gap.id) || newNodes.has(gap.unitId)),
+    (planned.size > 0 ? listDifferences(state, edit.edited, edit) : []).filter(
+      gap => planned.has(gap.id) || newNodes.has(gap.unitId),
+    ),
   )
 
   const changedIds = changes.map(step => new Set(step.map(({ id }) => id)))

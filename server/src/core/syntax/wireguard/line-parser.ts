@@ -65,7 +65,6 @@ export interface WireGuardHeaderLine {
 export interface WireGuardSettingLine {
   readonly kind: 'setting'
   readonly setting: WireGuardSetting
-  readonly readBy: 'wg-quick' | 'wg'
 }
 export interface RejectedWireGuardLine {
   readonly kind: 'refused'
@@ -169,7 +168,7 @@ export function parseWireGuardLine(
   const exact =
     canonical ?? knownKeys.get(toAsciiLower(keyText.includes('\0') ? keyText.replaceAll('\0', '') : keyText))
   if (state.wgQuickActive && exact?.wgQuick)
-    return { kind: 'setting', readBy: 'wg-quick', setting: new LazySetting(line, exact.key, state.section) }
+    return { kind: 'setting', setting: new LazySetting(line, exact.key, state.section) }
 
   const knownKey = hasEquals
     ? (canonical ?? knownKeys.get(toAsciiLower(removeWireGuardWhitespace(keyText))))
@@ -200,7 +199,7 @@ function parseWgLine(
 ): WireGuardSettingLine | RejectedWireGuardLine {
   const setting = new LazySetting(line, knownKey.key, state.section)
   const reason = findRejectionReason(setting, knownKey, state)
-  if (reason === undefined) return { kind: 'setting', readBy: 'wg', setting }
+  if (reason === undefined) return { kind: 'setting', setting }
   return { kind: 'refused', reason, span: createSpan(line.file, line.start, line.end), word: knownKey.key, setting }
 }
 

@@ -55,7 +55,7 @@ interface ParserState {
   readonly interface: WireGuardInterfaceBuilder
   readonly peers: PeerBuilder[]
   readonly settings: WireGuardSetting[]
-  readonly headers: { section: WireGuardSection; span: Span; readByWgQuick: boolean }[]
+  readonly headers: { section: WireGuardSection; span: Span }[]
   readonly errors: WireGuardError[]
   readonly warnings: WireGuardWarning[]
   readonly longLines: ParsedWireGuard['longLines'][number][]
@@ -206,7 +206,7 @@ function handleHeader(parser: ParserState, { section, span }: WireGuardHeaderLin
   const { state } = parser
   state.wgQuickActive = section === 'interface' && /^\[interface\]$/i.test(getSpanText(span).replaceAll('\0', ''))
   state.section = section
-  parser.headers.push({ section, span, readByWgQuick: state.wgQuickActive })
+  parser.headers.push({ section, span })
   if (section === 'interface') parser.interface.headers.push(span)
   else {
     const inlineName = line.comment < line.lineEnd ? extractPeerName(getCommentText(parser, line)) : undefined

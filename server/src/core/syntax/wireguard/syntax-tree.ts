@@ -269,11 +269,7 @@ export interface ParsedWireGuard {
   /** Every setting in file order. */
   readonly settings: readonly WireGuardSetting[]
   /** Every header in file order. */
-  readonly headers: readonly {
-    readonly section: WireGuardSection
-    readonly span: Span
-    readonly readByWgQuick: boolean
-  }[]
+  readonly headers: readonly { readonly section: WireGuardSection; readonly span: Span }[]
   /** The validation errors, in the order in which the tools encounter them. The tools stop at the first one. */
   readonly errors: readonly WireGuardError[]
   readonly warnings: readonly WireGuardWarning[]

@@ -38,7 +38,6 @@ export interface LoadedYamlDate {
 
 export interface LoadedQuantity extends Omit<Quantity, 'kind'> {
   readonly kind: 'quantity'
-  readonly quantityKind: Quantity['kind']
 }
 
 export type LoadedSettingValue =
@@ -53,8 +52,8 @@ export type LoadedSettingValue =
   | readonly LoadedSettingValue[]
   | UnknownLoadedValue
 
-export function toLoadedQuantity({ kind, quantity, unit, amount }: Quantity): LoadedQuantity {
-  return { kind: 'quantity', quantityKind: kind, quantity, unit, amount }
+export function toLoadedQuantity({ quantity, unit, amount }: Quantity): LoadedQuantity {
+  return { kind: 'quantity', quantity, unit, amount }
 }
 
 export function isLoadedQuantity(value: LoadedSettingValue | undefined): value is LoadedQuantity {
