@@ -6,7 +6,7 @@ import * as vscode from 'vscode'
 import { pluralize } from '../../server/src/core/format/text-format.ts'
 import { pasteScheme } from './nodetool-output.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
-import { type ClusterTreeNode, type LspFileLocation, requestClusterTree } from './server-requests.ts'
+import { askServer, type ClusterTreeNode, type LspFileLocation } from './server-requests.ts'
 import { createViewContent, type ViewContent } from './view-content.ts'
 
 const icons: { readonly [K in ClusterTreeNode['kind']]: string } = {
@@ -34,7 +34,7 @@ export function createClusterTree(
     isVisible: () => view.visible,
     async load() {
       if (!isReady) return []
-      const { clusters, notAnalyzed: children = [] } = await requestClusterTree(client)
+      const { clusters, notAnalyzed: children = [] } = await askServer(client, 'foretell/clusterTree')
       if (children.length === 0) return [...clusters]
       const detail = pluralize(children.length, 'item')
       return [{ kind: 'gap', name: 'Not analyzed', detail, cluster: '', children }, ...clusters]

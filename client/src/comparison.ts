@@ -12,7 +12,7 @@ import { type ComparisonBase, type ComparisonScheduler, createComparisonSchedule
 import { createComparisonStatusItem } from './comparison-status-item.ts'
 import type { MarkdownReportViewer } from './report-documents.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
-import { type CompareResponse, requestComparison } from './server-requests.ts'
+import { askServer, type CompareResponse } from './server-requests.ts'
 
 export interface ComparisonController extends vscode.Disposable {
   /** Compares the workspace with a revision or a folder. Prompts the user if `base` is omitted. */
@@ -48,7 +48,7 @@ export function createBranchComparison(
       vscode.workspace.isTrusted &&
       vscode.workspace.getConfiguration('foretell').get('compareWithHead', true),
     async request(params) {
-      const response = await requestComparison(client, params)
+      const response = await askServer(client, 'foretell/compare', params)
       if (response.gitFolders) headWatcher.watch(response.gitFolders)
       return response
     },

@@ -5,7 +5,7 @@ import type { BaseLanguageClient } from 'vscode-languageclient'
 import type { StatedText, StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
 import type { TrialAnswer } from '../../server/src/core/reports/what-if/trial-answer.ts'
 import { renameDatacenters } from '../panel/change-values.ts'
-import { requestStatedFacts } from './server-requests.ts'
+import { askServer } from './server-requests.ts'
 
 /** Values are saved, unless the file has other unsaved edits. Lines with placeholders never are. */
 export async function editFacts(
@@ -13,7 +13,7 @@ export async function editFacts(
   request: StateRequest,
   viewColumn = vscode.ViewColumn.Active,
 ): Promise<StatedText['rest']> {
-  const { edit: response, problem = '', folder } = await requestStatedFacts(client, request)
+  const { edit: response, problem = '', folder } = await askServer(client, 'foretell/stateFacts', request)
   if (!response) return void showProblem(problem, folder)
 
   const { text, before, selection, rest } = response

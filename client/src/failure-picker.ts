@@ -7,12 +7,7 @@ import { formatList, pluralize } from '../../server/src/core/format/text-format.
 import type { ClusterSummary } from '../../server/src/core/reports/cluster-summaries.ts'
 import type { ProductionLayout } from '../../server/src/core/reports/production-layouts.ts'
 import type { WorkspaceParams } from '../../server/src/lsp/custom-requests.ts'
-import {
-  type FailureTargetItem,
-  requestClusterMaps,
-  requestFailureTargets,
-  requestSimulation,
-} from './server-requests.ts'
+import { askServer, type FailureTargetItem } from './server-requests.ts'
 import type { WhatIfSelection } from './what-if-panel.ts'
 
 /** A row opens the map, or puts a name into the input. */
@@ -71,8 +66,9 @@ async function answer(
   const lose = targets.some(({ id, name }) => id === text || name === text)
     ? [text]
     : text.split(/[\s,]/).filter(Boolean)
-  const { summaries = [], problem = 'No result.' } = await requestSimulation(
+  const { summaries = [], problem = 'No result.' } = await askServer(
     client,
+    'foretell/simulate',
     { lose, summarize: true, document },
     token,
   )
@@ -104,8 +100,8 @@ export async function pickFailure(
   client: BaseLanguageClient,
   document: string | undefined,
 ): Promise<WhatIfSelection | undefined> {
-  const targets = await requestFailureTargets(client, { document })
-  const { layouts, lacksNodes } = await requestClusterMaps(client, { document })
+  const targets = await askServer(client, 'foretell/losableThings', { document })
+  const { layouts, lacksNodes } = await askServer(client, 'foretell/clusterMaps', { document })
   if (layouts) return pickLayout(layouts, targets.length > 0 && !lacksNodes)
   if (targets.every(({ cluster }) => cluster === targets[0]!.cluster)) return { lose: [] }
 

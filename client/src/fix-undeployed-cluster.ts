@@ -3,7 +3,7 @@
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import { applyEdit } from './apply-edit.ts'
-import { requestMending } from './server-requests.ts'
+import { askServer } from './server-requests.ts'
 import type { UndeployedAnswer } from './undeployed-answer.ts'
 
 export async function fixUndeployedCluster(client: BaseLanguageClient, answer: UndeployedAnswer): Promise<void> {
@@ -11,7 +11,7 @@ export async function fixUndeployedCluster(client: BaseLanguageClient, answer: U
   if (!stated) return
   const preview = await vscode.window.withProgress(
     { location: vscode.ProgressLocation.Window, title: 'Foretell: looking for fixes' },
-    () => requestMending(client, stated.cluster),
+    () => askServer(client, 'foretell/fixUndeployed', { cluster: stated.cluster }),
   )
   if (preview.problem !== undefined) return void vscode.window.showWarningMessage(preview.problem)
 

@@ -10,7 +10,7 @@ import {
 import { keyRefusal, looksLikeKey } from '../../server/src/core/strings/key-like.ts'
 import { splitPairList } from '../../server/src/core/strings/split-list.ts'
 import type { NewClusterParams, NewClusterResponse } from '../../server/src/lsp/new-cluster-requests.ts'
-import { requestClusterMaps, requestNewCluster } from './server-requests.ts'
+import { askServer } from './server-requests.ts'
 import type { UndeployedAnswer } from './undeployed-answer.ts'
 import { defaultSketch, type WhatIfPanel } from './what-if-panel.ts'
 
@@ -79,7 +79,7 @@ export async function runNewClusterCommand(
 const askForDatacenters = (client: BaseLanguageClient, value: string): Promise<string | undefined> =>
   askForText(
     { title, prompt: 'Enter the name of each datacenter and its number of nodes.', value },
-    async text => (await requestClusterMaps(client, { sketch: text })).problem,
+    async text => (await askServer(client, 'foretell/clusterMaps', { sketch: text })).problem,
   )
 
 /** A key is taken out of the box as soon as it is pasted, so it reaches neither a file nor a message. */
@@ -116,7 +116,7 @@ async function askForDesign(
   client: BaseLanguageClient,
   tried: NewClusterParams,
 ): Promise<NewClusterParams | undefined> {
-  const check = (params: NewClusterParams) => requestNewCluster(client, { ...params, dryRun: true })
+  const check = (params: NewClusterParams) => askServer(client, 'foretell/newCluster', { ...params, dryRun: true })
   const { design, problem } = await check(tried)
   if (!design) return void vscode.window.showErrorMessage(problem ?? 'The design is invalid.')
   const options = { title: `${title}: ${design.summary}`, ignoreFocusOut: true }
@@ -151,7 +151,7 @@ async function writeNewCluster(
   if (!folder) return
   const { problem } = await vscode.window.withProgress(
     { location: vscode.ProgressLocation.Notification, title: 'Checking and writing the files…' },
-    () => requestNewCluster(client, { ...params, folder: folder.toString() }),
+    () => askServer(client, 'foretell/newCluster', { ...params, folder: folder.toString() }),
   )
   if (problem !== undefined) return void vscode.window.showErrorMessage(problem)
   if (emptyFolder) return showWrittenCluster(views, folder)

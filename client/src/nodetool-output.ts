@@ -6,7 +6,7 @@ import * as vscode from 'vscode'
 import { State } from 'vscode-languageclient'
 import type { MarkdownReportViewer } from './report-documents.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
-import { requestPaste } from './server-requests.ts'
+import { askServer } from './server-requests.ts'
 import type { WhatIfPanel } from './what-if-panel.ts'
 
 export const pasteScheme = 'foretell-paste'
@@ -32,7 +32,7 @@ export function createPastedOutput(
   const changed = new vscode.EventEmitter<vscode.Uri>()
 
   const send = (output: string) =>
-    requestPaste(client, { output, uri: pasteUri.toString(), replication: whatIf.getReplication() })
+    askServer(client, 'foretell/paste', { output, uri: pasteUri.toString(), replication: whatIf.getReplication() })
   const setText = async (output: string | undefined) => {
     text = output
     changed.fire(pasteUri)
@@ -69,7 +69,7 @@ export function createPastedOutput(
     },
     save: async () => (text === undefined ? undefined : saveOutput(text)),
     async discard() {
-      await requestPaste(client, {})
+      await askServer(client, 'foretell/paste', {})
       await setText(undefined)
       const { tabGroups } = vscode.window
       const showsPaste = ({ input }: vscode.Tab) =>

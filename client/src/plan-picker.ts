@@ -4,7 +4,7 @@ import type { BaseLanguageClient } from 'vscode-languageclient'
 import { findOpenStep } from '../plan/checklist.ts'
 import type { PlanPanels } from './plan-panel.ts'
 import { back, runPlanWizard, type WizardAnswers, type WizardHost, type WizardPrompt } from './plan-wizard.ts'
-import { type ClusterTreeNode, requestPlan } from './server-requests.ts'
+import { askServer, type ClusterTreeNode } from './server-requests.ts'
 
 const questionIds: { readonly [K in ClusterTreeNode['kind']]?: string } = {
   datacenter: 'dc',
@@ -42,7 +42,7 @@ export async function runPlanChangeCommand(
   }
 
   const host: WizardHost = {
-    request: params => requestPlan(client, params),
+    request: params => askServer(client, 'foretell/plan', params),
     ask: async prompt => (isDismissed ? undefined : new Promise(resolve => setInput(showPrompt(prompt, resolve)))),
     async showProblem(problem, buttons) {
       if (isDismissed) return undefined

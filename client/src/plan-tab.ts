@@ -7,7 +7,7 @@ import type { FieldRefusal, MessageFromPlanPage, MessageToPlanPage, ShownPlan } 
 import { applyEdit } from './apply-edit.ts'
 import type { PlanStore, StoredPlan } from './plan-store.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
-import { requestFillValue, requestPlan } from './server-requests.ts'
+import { askServer } from './server-requests.ts'
 
 export interface PlanTab {
   reveal(): void
@@ -133,7 +133,7 @@ function queueRefresh(tab: Tab): void {
 
 /** If the files give no plan, the steps stay, because the operator may be halfway through them. */
 async function refresh(tab: Tab): Promise<void> {
-  const response = await requestPlan(tab.server.client, getParams(getPlan(tab)))
+  const response = await askServer(tab.server.client, 'foretell/plan', getParams(getPlan(tab)))
   const { params, page, markdown, problem, question, fields = [] } = response
   const earlier = getPlan(tab).page
 
@@ -153,7 +153,7 @@ const isSameField = (a: PlanField, b: PlanField): boolean => a.host === b.host &
 async function startAnew(tab: Tab): Promise<void> {
   const plan = getPlan(tab)
   const request = { ...plan.params, since: plan.page.newStart, files: undefined, values: undefined }
-  const { params, page, markdown, problem = '' } = await requestPlan(tab.server.client, request)
+  const { params, page, markdown, problem = '' } = await askServer(tab.server.client, 'foretell/plan', request)
   if (!params || !page) return void vscode.window.showWarningMessage(problem.replaceAll('`', ''))
 
   tab.store.update(tab.id, { params, page, markdown, ticked: [], values: {} })
@@ -188,7 +188,7 @@ async function writeValue(tab: Tab, entered: PlanField, input: string, isPublic:
 
   const { document } = plan.params
   const params = { field, value: input, isPublic, plan: getParams(plan), ...(document && { document }) }
-  const { value, edit, files = 0, warning, ...refusal } = await requestFillValue(client, params)
+  const { value, edit, files = 0, warning, ...refusal } = await askServer(client, 'foretell/fillValue', params)
   if (value === undefined) return refusal
   if (edit && !(await applyEdit(client, edit))) return { ...refusal, problem: 'The files could not be edited.' }
 
@@ -207,7 +207,8 @@ async function preview(tab: Tab, step: number): Promise<void> {
   const report = (text: string) => show(tab, { outcome: { step, text } })
   const shown = getPlan(tab).page.steps[step - 1]!
 
-  const { next, noEdit, problem } = (await enqueue(tab, () => requestPlan(client, getParams(getPlan(tab))))) ?? {}
+  const { next, noEdit, problem } =
+    (await enqueue(tab, () => askServer(client, 'foretell/plan', getParams(getPlan(tab))))) ?? {}
   if (!next) return report(noEdit ?? problem ?? '')
   if (next.title !== shown.title)
     return report(

@@ -1,7 +1,7 @@
 /** The *Create foretell.yaml* command. It writes what `foretell init` prints, or opens the file if it exists. */
 import * as vscode from 'vscode'
 import type { LanguageServerController } from './server-lifecycle.ts'
-import { requestInitialConfig } from './server-requests.ts'
+import { askServer } from './server-requests.ts'
 
 export async function createProjectConfig(server: LanguageServerController): Promise<void> {
   const folder = await pickFolder()
@@ -12,7 +12,7 @@ export async function createProjectConfig(server: LanguageServerController): Pro
   if (existing) void vscode.window.showInformationMessage(`${existing} already exists, so it was not changed.`)
   else {
     await server.whenAnalyzed()
-    const { text } = await requestInitialConfig(server.client, folder.toString())
+    const { text } = await askServer(server.client, 'foretell/initialConfig', { folder: folder.toString() })
     // Unlike a write, this edit fails if the file has been created in the meantime.
     const edit = new vscode.WorkspaceEdit()
     edit.createFile(uri, { overwrite: false, contents: new TextEncoder().encode(text) })

@@ -3,7 +3,7 @@
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import type { MarkdownReportViewer } from './report-documents.ts'
-import { requestClusterTree, requestRulePage, requestSimulation, type SimulateParams } from './server-requests.ts'
+import { askServer, type SimulateParams } from './server-requests.ts'
 
 export async function showKeyspace(
   client: BaseLanguageClient,
@@ -12,7 +12,7 @@ export async function showKeyspace(
 ): Promise<void> {
   let params: Partial<SimulateParams> | undefined = initialParams
   if (!params?.keyspace) {
-    const { clusters } = await requestClusterTree(client)
+    const { clusters } = await askServer(client, 'foretell/clusterTree')
     const keyspaces = clusters.flatMap(cluster => cluster.children.filter(child => child.kind === 'keyspace'))
     const picked = await vscode.window.showQuickPick(
       keyspaces.map(({ name, detail, cluster }) => ({
@@ -35,7 +35,7 @@ export async function showKeyspace(
   await showReportOrWarning(
     reports,
     `Failure tolerance of ${keyspace}`,
-    await requestSimulation(client, { lose: [], keyspace, document, ...(cluster ? { cluster } : {}) }),
+    await askServer(client, 'foretell/simulate', { lose: [], keyspace, document, ...(cluster ? { cluster } : {}) }),
   )
 }
 
@@ -56,7 +56,7 @@ export async function explainRule(
 ): Promise<void> {
   let [ruleId] = ruleIds
   if (ruleIds.length !== 1) {
-    const { rules } = await requestRulePage(client, '')
+    const { rules } = await askServer(client, 'foretell/explainRule', { rule: '' })
     const picked = await vscode.window.showQuickPick(
       rules.flatMap(({ id, title, description }) =>
         ruleIds.length === 0 || ruleIds.includes(id)
@@ -73,7 +73,7 @@ export async function explainRule(
     ruleId = picked?.label
   }
   if (ruleId === undefined) return
-  const { markdown } = await requestRulePage(client, ruleId)
+  const { markdown } = await askServer(client, 'foretell/explainRule', { rule: ruleId })
   if (markdown === '') void vscode.window.showWarningMessage(`Unknown rule "${ruleId}".`)
   else await reports.show(ruleId, markdown)
 }

@@ -6,7 +6,7 @@
  */
 import * as vscode from 'vscode'
 import type { LanguageServerController } from './server-lifecycle.ts'
-import { requestRulePage } from './server-requests.ts'
+import { askServer } from './server-requests.ts'
 
 export const rulePageScheme = 'foretell-rule'
 
@@ -15,7 +15,7 @@ export function registerRuleDocuments(server: LanguageServerController): vscode.
     async provideTextDocumentContent({ path }) {
       const ruleId = path.slice('/'.length, -'.md'.length)
       await server.ensureStarted()
-      const { markdown } = await requestRulePage(server.client, ruleId)
+      const { markdown } = await askServer(server.client, 'foretell/explainRule', { rule: ruleId })
       return markdown === '' ? `Unknown rule "${ruleId}".` : markdown
     },
   })

@@ -6,7 +6,7 @@
 import * as vscode from 'vscode'
 import type { Readiness, StatementResponse, UndeployedStatus } from '../../server/src/lsp/mend-requests.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
-import { requestStatement, sendStatement } from './server-requests.ts'
+import { askServer } from './server-requests.ts'
 
 export interface UndeployedAnswer extends vscode.Disposable {
   /** Asks, unless the answer holds already. Returns the cluster, or undefined if it may have run. */
@@ -39,14 +39,14 @@ export function createUndeployedAnswer(server: LanguageServerController, storage
   const read = () => storage.get<StoredAnswer>(storageKey)
   const store = async (answer: StoredAnswer | undefined) => {
     await storage.update(storageKey, answer)
-    if (client.isRunning()) await sendStatement(client, answer?.statement)
+    if (client.isRunning()) await askServer(client, 'foretell/setUndeployed', { statement: answer?.statement })
   }
   const withdraw = () => store(undefined)
 
   const update = async () => {
     // The server reads the written files a little later.
     if (Date.now() < newClusterDeadline && client.isRunning()) {
-      const { statement } = await requestStatement(client, undefined)
+      const { statement } = await askServer(client, 'foretell/prepareUndeployed', { cluster: undefined })
       if (!statement?.addresses?.length) return
       newClusterDeadline = 0
       isSent = true
@@ -59,7 +59,7 @@ export function createUndeployedAnswer(server: LanguageServerController, storage
     // A server that has just started knows nothing of the answer.
     if (isSent || !client.isRunning()) return
     isSent = true
-    await sendStatement(client, answer.statement)
+    await askServer(client, 'foretell/setUndeployed', { statement: answer.statement })
   }
   const updateInBackground = () =>
     void update().catch(error => client.error('The answer about the first start could not be updated', error, false))
@@ -75,7 +75,7 @@ export function createUndeployedAnswer(server: LanguageServerController, storage
 
   async function ask(cluster?: string): ReturnType<UndeployedAnswer['ask']> {
     if (status?.state === 'holds' && cluster !== undefined && cluster === status.cluster) return { cluster }
-    const { statement, clusters, problem } = await requestStatement(client, cluster)
+    const { statement, clusters, problem } = await askServer(client, 'foretell/prepareUndeployed', { cluster })
     if (clusters) {
       const picked = await vscode.window.showQuickPick([...clusters], { title: 'Which cluster has never run?' })
       return picked === undefined ? undefined : ask(picked)

@@ -8,7 +8,7 @@ import { allVersionSeries, previewSeries } from '../../server/src/core/catalog/v
 import { pluralize } from '../../server/src/core/format/text-format.ts'
 import { applyEdit } from './apply-edit.ts'
 import type { MarkdownReportViewer } from './report-documents.ts'
-import { type MigrateResponse, requestVersionMigration } from './server-requests.ts'
+import { askServer, type MigrateResponse } from './server-requests.ts'
 
 const versionItems = [
   { label: 'Detect automatically', version: '', description: 'use the version that your files state or imply' },
@@ -49,7 +49,7 @@ export async function migrateToVersion(client: BaseLanguageClient, reports: Mark
   })
   if (!picked) return
 
-  const preview = await requestVersionMigration(client, picked.version)
+  const preview = await askServer(client, 'foretell/migrateToRelease', { release: picked.version })
   if (preview.problem !== undefined) {
     void vscode.window.showWarningMessage(preview.problem)
     return
@@ -61,7 +61,9 @@ export async function migrateToVersion(client: BaseLanguageClient, reports: Mark
   if (action === undefined || action === detailsAction) return
 
   // Request the migration again, because a file may have changed while the prompt was open.
-  const { edit, problem, markdown } = preview.edit ? await requestVersionMigration(client, version) : preview
+  const { edit, problem, markdown } = preview.edit
+    ? await askServer(client, 'foretell/migrateToRelease', { release: version })
+    : preview
   const review = action === reviewAction && {
     annotation: { label: `For Cassandra ${version}`, needsConfirmation: true },
   }
