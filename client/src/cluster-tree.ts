@@ -34,7 +34,7 @@ export function createClusterTree(
     isVisible: () => view.visible,
     async load() {
       if (!isReady) return []
-      const { clusters, notAnalyzed: children = [] } = await askServer(client, 'foretell/clusterTree')
+      const { clusters, notAnalyzed: children = [] } = await askServer(client, 'foretell/clusterTree', {})
       if (children.length === 0) return [...clusters]
       const detail = pluralize(children.length, 'item')
       return [{ kind: 'gap', name: 'Not analyzed', detail, cluster: '', children }, ...clusters]

@@ -12,7 +12,7 @@ export async function showKeyspace(
 ): Promise<void> {
   let params: Partial<SimulateParams> | undefined = initialParams
   if (!params?.keyspace) {
-    const { clusters } = await askServer(client, 'foretell/clusterTree')
+    const { clusters } = await askServer(client, 'foretell/clusterTree', {})
     const keyspaces = clusters.flatMap(cluster => cluster.children.filter(child => child.kind === 'keyspace'))
     const picked = await vscode.window.showQuickPick(
       keyspaces.map(({ name, detail, cluster }) => ({

@@ -40,7 +40,7 @@ interface ServerRequests {
     params: requests.SmallestFailureParams & sketches.SketchParams,
   ) => requests.SmallestFailureResponse
   [requests.explainRuleRequest]: (params: requests.ExplainRuleParams) => requests.ExplainRuleResponse
-  [requests.clusterTreeRequest]: () => requests.ClusterTreeResponse
+  [requests.clusterTreeRequest]: (params: object) => requests.ClusterTreeResponse
   [requests.pasteRequest]: (params: requests.PasteParams) => requests.PasteResponse
   [requests.compareRequest]: (params: requests.CompareParams) => requests.CompareResponse
   [requests.migrateToVersionRequest]: (params: requests.MigrateParams) => requests.MigrateResponse
@@ -57,7 +57,8 @@ interface ServerRequests {
 export function askServer<Method extends keyof ServerRequests>(
   client: BaseLanguageClient,
   method: Method,
-  ...args: [...Parameters<ServerRequests[Method]>, token?: CancellationToken]
+  params: Parameters<ServerRequests[Method]>[0],
+  token?: CancellationToken,
 ): Promise<ReturnType<ServerRequests[Method]>> {
-  return client.sendRequest(method, ...(args as [unknown]))
+  return client.sendRequest(method, params, token)
 }
