@@ -1,4 +1,4 @@
-/** The server's custom LSP requests, with their parameters and answers. Only types are imported from the server, not its code. */
+/** The server's custom requests, with their parameters and answers. Only types are imported from the server. */
 
 import type { CancellationToken } from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'

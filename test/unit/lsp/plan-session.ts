@@ -71,10 +71,13 @@ export async function startPlanSession(files: Files, { hasGit = true } = {}) {
     const edited = documentChanges.flatMap(change =>
       'edits' in change ? [[change.textDocument.uri, change.edits as TextEdit[]] as const] : [],
     )
-    for (const [uri, edits] of [...Object.entries(changes), ...edited]) {
-      const path = uri.slice(lsp.uri('').length)
-      await type(path, TextDocument.applyEdits(TextDocument.create(uri, '', 1, lsp.disk.get(path) ?? ''), edits))
-    }
+    // An editor changes all files at once, so the server checks them once.
+    await Promise.all(
+      [...Object.entries(changes), ...edited].map(([uri, edits]) => {
+        const path = uri.slice(lsp.uri('').length)
+        return type(path, TextDocument.applyEdits(TextDocument.create(uri, '', 1, lsp.disk.get(path) ?? ''), edits))
+      }),
+    )
   }
 
   /** Opens a tab, which asks again with the parameters of its last answer, and with its values. */

@@ -1,6 +1,6 @@
 /**
- * Decides which steps of a procedure an edit has made, for `diff` and `plan`. It compares the user's files with the state
- * after each step, and simulates nothing. The result is only about files, which never show whether a command has run.
+ * Decides which steps of a procedure an edit has made, for `diff` and `plan`. It compares the user's files with the
+ * state after each step, and simulates nothing. Files never show whether a command has run.
  */
 
 import { mapInSteps, type Task } from '../../control-flow/task.ts'
