@@ -17,3 +17,9 @@ export function* inTimeSlices<A>(task: Task<A>, { now }: Pick<LanguageServerHost
     start = now()
   }
 }
+
+/**
+ * Reading a request, handling it and writing the answer each take a turn of the event loop. After a long step, the
+ * pause has room for all of them, or the request would wait for a further step in each turn.
+ */
+export const choosePause = (stepMilliseconds: number): number => (stepMilliseconds > 6 * sliceMilliseconds ? 3 : 0)

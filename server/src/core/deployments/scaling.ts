@@ -63,7 +63,13 @@ function selectClosest(groups: readonly NodeGroup[], { path }: SourceFile): read
 }
 
 const listScalingCommands = memoize((file: SourceFile): readonly ScalingCommand[] => {
-  if (!mayScaleWorkloads(file)) return []
+  // The values of a chart mention such commands in their comments, and take long to expand.
+  if (
+    !mayScaleWorkloads(file) ||
+    !mayScaleWorkloads({ path: file.path, text: file.text.replace(/^[ \t]{0,99}#.*/gm, '') })
+  )
+    return []
+
   const script = expandShellConstants(mapWholeFile(file), new Map())
   const joined = script.text.replace(/\\\r?\n/g, continuation => ' '.repeat(continuation.length))
   return [...joined.matchAll(/[^\n]+/g)].flatMap(({ 0: line, index }) => {

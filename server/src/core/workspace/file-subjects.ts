@@ -1,11 +1,12 @@
 /** Creates the subject that file rules receive for each file of a model. */
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
-import { lazy, memoize } from '../cache/memoize.ts'
+import { memoize } from '../cache/memoize.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import { compareSeries } from '../catalog/cassandra-version.ts'
 import { addToGroup, groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
+import type { Task } from '../control-flow/task.ts'
 import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import { validateBaseline } from '../findings/stored/baseline.ts'
 import type { Model } from '../model/build-model.ts'
@@ -15,7 +16,12 @@ import { type Cluster, type Keyspace, listClustersWithNodes } from '../model/clu
 import type { FileSubject, UnreadableFile } from '../model/file-subject.ts'
 import { getSequence } from '../model/keyspace/migration-name.ts'
 import { hasVariantForSeries } from '../model/keyspace/schema-variants.ts'
-import { createTableCatalog, listCatalogInputs, replaceCatalogFile } from '../model/keyspace/table-catalog.ts'
+import {
+  createTableCatalog,
+  listCatalogInputs,
+  prepareTableCatalog,
+  replaceCatalogFile,
+} from '../model/keyspace/table-catalog.ts'
 import { unspecifiedVersion } from '../model/node/draft-version.ts'
 import { indexNodesByFile } from '../model/node/node.ts'
 import { findSetupProblems } from '../model/setup/find-setup-problems.ts'
@@ -31,12 +37,12 @@ import type { WorkspaceOptions } from './workspace-options.ts'
  * Pairs each file with the version and tools of the node or cluster that it belongs to. While these are unchanged the
  * subject keeps its identity, so its findings stay memoized.
  */
-export function createFileSubjects(
+export function* createFileSubjects(
   model: Model,
   files: readonly ParsedFile[],
   { isolated = false, ...options }: WorkspaceOptions,
   cache: GenerationalCache,
-): ReadonlyMap<ParsedFile, FileSubject> {
+): Task<ReadonlyMap<ParsedFile, FileSubject>> {
   const subjects = new Map<ParsedFile, FileSubject>()
   const [getNodes, getTemplates] = [indexNodesByFile(model.nodes), indexNodesByFile(model.templates)]
   const schemaVersions = indexSchemaVersions(model)
@@ -47,7 +53,7 @@ export function createFileSubjects(
   const variablesByPath = groupByPath(model.deployments.flatMap(({ undefinedVariables = [] }) => undefinedVariables))
   const clientsByPath = groupClientsByProblemPath(model)
   const problemsByPath = groupByPath(isolated ? [] : findSetupProblems(model, files))
-  const findTables = createCatalogFinder(files, model, isolated, cache)
+  const findTables = yield* createCatalogFinder(files, model, isolated, cache)
   const filledByPath = indexSecretsFilledElsewhere(model)
   const describeTunnel = createTunnelContext(model, files, options)
 
@@ -149,20 +155,22 @@ const groupByPath = <T extends { readonly span: Span }>(items: readonly T[]) =>
   groupBy(items, ({ span }) => getOriginPath(span))
 
 /** The catalog keeps its identity while the schemas are unchanged, so editing one file of queries affects no other. */
-function createCatalogFinder(
+function* createCatalogFinder(
   files: readonly ParsedFile[],
   model: Model,
   isolated: boolean,
   cache: GenerationalCache,
-): (parsed: ParsedFile) => FileSubject['tables'] {
-  const getShared = lazy(() => {
-    const catalog = createTableCatalog(files, model)
-    return cache.getOrCompute('\0tables', listCatalogInputs(catalog), () => catalog)
-  })
-  return parsed => {
-    if (parsed.kind !== 'cql' && !mayUseTables(parsed.file, model.getPurpose)) return undefined
-    return isolated ? { ...createTableCatalog([parsed]), isPartial: true } : getShared()
-  }
+): Task<(parsed: ParsedFile) => FileSubject['tables']> {
+  const needsTables = ({ kind, file }: ParsedFile) => kind === 'cql' || mayUseTables(file, model.getPurpose)
+  if (isolated || !files.some(needsTables))
+    return parsed => (needsTables(parsed) ? { ...createTableCatalog([parsed]), isPartial: true } : undefined)
+
+  yield* prepareTableCatalog(files, model.getPurpose)
+  const catalog = createTableCatalog(files, model)
+  const shared = cache.getOrCompute('\0tables', listCatalogInputs(catalog), () => catalog)
+
+  yield 'checking files'
+  return parsed => (needsTables(parsed) ? shared : undefined)
 }
 
 function groupClientsByProblemPath(model: Model): ReadonlyMap<string, readonly Client[]> {

@@ -5,6 +5,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
+import { prepareInSteps, type Task } from '../../control-flow/task.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { listScriptedBuilds } from '../compose/scripted-builds.ts'
@@ -47,15 +48,15 @@ export const scanManifestFile = memoize((file: SourceFile): ManifestScan | undef
   return documents.length === 0 ? undefined : { manifests, schemas: extractCqlFromManifests(documents) }
 })
 
-export function readKubernetesDeployments(sources: DeploymentSources): readonly Deployment[] {
-  const scans: ManifestScan[] = []
-  for (const file of listDeclarationCandidates(sources.byPath)) {
-    const scan = scanManifestFile(file)
-    if (scan) scans.push(scan)
-  }
+export function* readKubernetesDeployments(sources: DeploymentSources): Task<readonly Deployment[]> {
+  const candidates = listDeclarationCandidates(sources.byPath)
+  yield* prepareInSteps(candidates, 'reading the deployments', scanManifestFile)
+  const scans = candidates.flatMap(file => scanManifestFile(file) ?? [])
 
   const overlays = buildKustomizations(sources)
-  const helm = buildHelmReleases(sources, overlays)
+  const helm = yield* buildHelmReleases(sources, overlays)
+
+  yield 'reading the deployments'
   const kustomized = { ...overlays, objects: [...overlays.objects, ...helm.objects] }
 
   const mayDeclareNodes = (kind: string) => kubernetesWorkloadKinds.has(kind) || databaseKindPattern.test(kind)

@@ -4,10 +4,12 @@ import { memoize } from '../../cache/memoize.ts'
 import { mapInSteps, prepareInSteps, type Task } from '../../control-flow/task.ts'
 import { listValuesContainers } from '../../deployments/applications/helm-values.ts'
 import type { SourceFile } from '../../source/source-file.ts'
+import { isSpringConfigName } from '../../syntax/client-config.ts'
 import { hasClientVariable, listClientMentions } from '../../syntax/client-mentions.ts'
 import { isHelmFileName } from '../../syntax/deployment-candidates.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
+import { parseSpringFile } from '../../syntax/spring/spring-documents.ts'
 import { isForTests, type PurposeLookup } from '../joins/file-purpose.ts'
 import { mentionsPackagedApplication } from './packaged-clients.ts'
 
@@ -30,6 +32,13 @@ export function* readClientFiles(files: readonly ParsedFile[], getPurpose: Purpo
   const used = candidates.map(({ file }) => file).filter(({ path }) => !isForTests(getPurpose(path)))
   yield* prepareInSteps(used, 'finding the clients', findDriverUse)
 
-  const values = candidates.some(mayShowClient) ? used.filter(({ path }) => isHelmFileName(path)) : []
+  if (!candidates.some(mayShowClient)) return
+
+  const values = used.filter(({ path }) => isHelmFileName(path))
   yield* mapInSteps(values, 'finding the clients', file => listValuesContainers([file]))
+  yield* mapInSteps(
+    used.filter(({ path }) => isSpringConfigName(path)),
+    'finding the clients',
+    parseSpringFile,
+  )
 }

@@ -6,6 +6,7 @@
 import { memoizeByText } from '../../cache/lru-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import { prepareInSteps, type Task } from '../../control-flow/task.ts'
 import { stripTemplateSuffix } from '../../source/placeholder.ts'
 import {
   baseName,
@@ -16,6 +17,7 @@ import {
   type SourceFile,
 } from '../../source/source-file.ts'
 import { hasCqlExtension, isDocumentation, listCqlshInputs, listPathWords } from '../../syntax/cql/script-mentions.ts'
+import { listToolSettings } from '../../syntax/cql/tool-settings.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { getSequence } from '../keyspace/migration-name.ts'
 
@@ -31,6 +33,15 @@ export const listPossibleUsers = (files: readonly ParsedFile[]): readonly Source
   files.flatMap(({ kind, file }) =>
     /^(?:unrecognised|image-script|client-config)$/.test(kind) && !isDocumentation(file.path) ? file : [],
   )
+
+/** Does in steps what the first search for the users of a script would do at once. */
+export function* readScriptUsers(files: readonly ParsedFile[]): Task<void> {
+  if (!files.some(({ kind }) => kind === 'cql')) return
+  yield* prepareInSteps(listPossibleUsers(files), 'reading the schema', file => [
+    listPathWords(file),
+    listToolSettings(file),
+  ])
+}
 
 /** `files` are those of one project, without its test resources. */
 export function findScriptUse(files: readonly ParsedFile[]): ScriptUse {

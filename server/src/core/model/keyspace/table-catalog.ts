@@ -2,6 +2,7 @@
 
 import { lazy, memoize } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
+import { prepareInSteps, type Task } from '../../control-flow/task.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
@@ -37,6 +38,16 @@ export interface TableCatalog {
   readonly isPartial?: boolean
 }
 
+/** A test creates its tables in a cluster of its own. */
+const omitTests = (files: readonly ParsedFile[], getPurpose: PurposeLookup): readonly ParsedFile[] =>
+  files.filter(({ file: { path } }) => !(detectProgrammingLanguage(path) && isForTests(getPurpose(path))))
+
+/** Reads in steps the source code that the first `createTableCatalog` would read at once. */
+export const prepareTableCatalog = (files: readonly ParsedFile[], getPurpose: PurposeLookup): Task<void> =>
+  prepareInSteps(omitTests(files, getPurpose), 'checking files', getOwnSigns)
+
+const getOwnSigns = memoize((parsed: ParsedFile) => collectDatabaseSigns([parsed]))
+
 /** This is cheap, because the tables are replayed only when a query asks for them. */
 export function createTableCatalog(
   files: readonly ParsedFile[],
@@ -46,8 +57,7 @@ export function createTableCatalog(
   }: { readonly selectedKeyspaces?: SelectedKeyspaces; readonly getPurpose?: PurposeLookup } = {},
 ): TableCatalog {
   const keyspaces = new Map(files.flatMap(listKeyspaceEntries))
-  // A test creates its tables in a cluster of its own.
-  const used = files.filter(({ file: { path } }) => !(detectProgrammingLanguage(path) && isForTests(getPurpose(path))))
+  const used = omitTests(files, getPurpose)
   const mapping = readEntityMapping(files.flatMap(({ file }) => (isForTests(getPurpose(file.path)) ? [] : file)))
   const members = used.filter(belongsInCatalog)
   const foreignPrograms = members.flatMap(({ file }) =>

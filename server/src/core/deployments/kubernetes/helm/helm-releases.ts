@@ -4,6 +4,7 @@
  */
 
 import { lazy, memoize } from '../../../cache/memoize.ts'
+import { prepareInSteps, type Task } from '../../../control-flow/task.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { createSpan } from '../../../source/span.ts'
 import { isHelmFileName } from '../../../syntax/deployment-candidates.ts'
@@ -40,11 +41,14 @@ const classifyFile = memoize((file: SourceFile): 'declaration' | 'support' | und
   return mayDeclare || kinds.some(kind => fluxInputKinds.has(kind)) ? 'support' : undefined
 })
 
-export function buildHelmReleases(sources: DeploymentSources, kustomized: KustomizeOutput): HelmOutput {
-  const files = listDeclarationCandidates(sources.byPath).filter(classifyFile)
+export function* buildHelmReleases(sources: DeploymentSources, kustomized: KustomizeOutput): Task<HelmOutput> {
+  const candidates = listDeclarationCandidates(sources.byPath)
+  yield* prepareInSteps(candidates, 'reading the deployments', classifyFile)
+  const files = candidates.filter(classifyFile)
   if (!files.some(file => classifyFile(file) === 'declaration'))
     return { objects: [], releases: new Map(), skipped: [], usedPaths: new Set() }
 
+  yield 'reading the deployments'
   const cacheKey = { key: 'helm releases', inputs: [...files, ...kustomized.objects] }
   return cacheWithFileReads(sources, cacheKey, ({ byPath }) => {
     const context: HelmContext = { byPath, usedPaths: new Set() }
