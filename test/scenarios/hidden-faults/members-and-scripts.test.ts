@@ -73,6 +73,7 @@ spec:
     [statefulSet, 'NAME=api\nkubectl scale statefulset "$NAME" --replicas=3'],
     [statefulSet, 'kubectl scale sts/${RELEASE}-api --replicas=3'],
     [statefulSet, 'kubectl scale sts -l app=api --replicas=3'],
+    [statefulSet, '  # kubectl scale sts store --replicas=3\nkubectl get pods'],
   ])('something else adds no nodes (%#)', (files, script) => {
     expect(isScaled(files, script)).toBe(false)
   })
