@@ -188,9 +188,10 @@ async function passAfterKeystroke(editor) {
 
 /** Once it no longer works. */
 export async function settledMemory(editor) {
-  for (let before = -1; ; ) {
+  for (let before = -Infinity; ; ) {
     const { cpu, memory } = editor.use()
-    if (cpu - before < 20) return memory
+    // An idle server still compares its files with the disk.
+    if (cpu - before < 100) return memory
     before = cpu
     await pause(3000)
   }
