@@ -60,7 +60,7 @@ test.each([3, 0])('does not suggest a datacenter that the replication map alread
   expect(findings.map(({ message }) => message)).toEqual([
     'No node is in datacenter "dc2", so Cassandra will reject this statement. Known datacenters: dc1. Correct or remove the name, or add the datacenter first.',
   ])
-  expect(findings[0]!.fixes?.() ?? []).toEqual([])
+  expect(listFixes(findings[0]!)).toEqual([])
 })
 
 test('suggests the closest datacenter that the replication map does not list yet', () => {
