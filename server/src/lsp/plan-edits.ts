@@ -4,7 +4,7 @@ import type { CreateFile, DeleteFile, TextDocumentEdit } from 'vscode-languagese
 import { listBegunFiles } from '../core/change-review/edit-plan/begun-files.ts'
 import { draftNextStep } from '../core/change-review/edit-plan/next-step.ts'
 import { type FilledValues, fillValues } from '../core/format/fill-values.ts'
-import type { PlannedFileChange, PlannedStep, PrintablePlan } from '../core/plans/plan.ts'
+import { isStepMade, type PlannedFileChange, type PlannedStep, type PrintablePlan } from '../core/plans/plan.ts'
 import { replaceChangedLines } from '../core/source/text-edit.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { ComputedEdit } from './compute-edit.ts'
@@ -27,7 +27,7 @@ interface EditTarget {
 /** Lists the edits that are left to make, for each step. */
 export function listStepEdits({ steps, progress }: PrintablePlan): readonly StepEdits[] {
   const { states = [] } = progress ?? {}
-  const isDone = (index: number) => states[index] === 'made' || states[index] === 'overtaken'
+  const isDone = (index: number) => isStepMade(states[index])
 
   return steps.map(({ title, files, pendingEdits, shownEdits }, index) => {
     // A step may only deploy what the user has typed.

@@ -5,7 +5,7 @@ import { applyStepEdit } from '../../plans/apply-step-edit.ts'
 import { addAssumedNodes } from '../../plans/assumed-nodes.ts'
 import { enableOverrides } from '../../plans/deployed/adapt-plan.ts'
 import { type NamedPlanRequest, selectPlanCluster } from '../../plans/named-plan.ts'
-import { hasEdits, isSimulated, type PlannedFileChange, type PrintablePlan } from '../../plans/plan.ts'
+import { hasEdits, isSimulated, isStepMade, type PlannedFileChange, type PrintablePlan } from '../../plans/plan.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
 export interface NextStep {
@@ -24,7 +24,7 @@ export function draftNextStep(
   const problem = obstacles.find(({ kind }) => kind === 'bad')
   if (problem) return err(problem.text)
 
-  const isDone = (index: number) => states[index] === 'made' || states[index] === 'overtaken'
+  const isDone = (index: number) => isStepMade(states[index])
   const index = plan.steps.findIndex((step, other) => hasEdits(step) && !isDone(other))
   const step = plan.steps[index]
   if (!step || !isSimulated(plan))

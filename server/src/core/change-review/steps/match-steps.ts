@@ -4,7 +4,7 @@
  */
 
 import { mapInSteps, type Task } from '../../control-flow/task.ts'
-import { hasEdits, type PlannedStep, type StepEditState } from '../../plans/plan.ts'
+import { hasEdits, isStepMade, type PlannedStep, type StepEditState } from '../../plans/plan.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { type Difference, type Edit, listDifferences, type TypedDifference, wholeUnit } from './differences.ts'
 
@@ -33,7 +33,7 @@ export function* matchSteps(start: Snapshot, steps: readonly AppliedStep[], edit
   // A step that only takes an edit back looks made from the start, so it counts only after one that is made.
   const states: (StepEditState | undefined)[] = []
   for (const [index, step] of steps.entries()) {
-    const follows = ['made', 'overtaken'].includes(states.findLast(Boolean) ?? '')
+    const follows = isStepMade(states.findLast(Boolean))
     const hasValues = match.changes[index]!.length > 0
     states.push(hasValues ? compareValues(match, index, follows) : compareTexts(step, edit, follows))
   }
