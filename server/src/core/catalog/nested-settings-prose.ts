@@ -338,6 +338,8 @@ export function findClassParameterDescription(className: string, key: string): s
   return getOwn(getOwn(parameterDescriptions, className) ?? {}, key)
 }
 
+export const listAllClassParameters = (): readonly string[] => Object.values(parameterDescriptions).flatMap(Object.keys)
+
 /** Returns the documented parameters of a class. */
 export function listClassParameters(className: string): readonly string[] {
   return Object.keys(getOwn(parameterDescriptions, className) ?? {})

@@ -4,13 +4,13 @@
  */
 
 import { memoize, memoizeWithKey } from '../cache/memoize.ts'
-import { getLatestSettingName, listSeriesWithSetting } from '../catalog/settings-catalog.ts'
+import { getLatestSettingName } from '../catalog/settings-catalog.ts'
 import { allVersionSeries } from '../catalog/versions/version-series.ts'
 import { unique } from '../collections/lists.ts'
+import { hideSettingParts, mayShow } from '../model/node/may-show.ts'
 import type { Node } from '../model/node/node.ts'
 import { getClassSetting, getRawNodeSetting, getSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
-import { isHarmlessValue, isSecretValue } from '../source/redact-secrets.ts'
 import { getSpanText, type Span } from '../source/span.ts'
 import type { ParsedCassandraYaml } from '../syntax/parsed-file.ts'
 import type { YamlEntry, YamlNode } from '../syntax/yaml/yaml-tree.ts'
@@ -18,7 +18,6 @@ import { getEffectiveSetting, type SettingValue } from '../validation/cassandra-
 import { toSimpleClassName } from '../validation/cassandra-yaml/settings/raw-setting.ts'
 import { type EditedSpan, findEditedSpan } from './edited-span.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
-import { hasSecretOrigin } from './secret-origins.ts'
 
 export interface SettingChange {
   /** The newest name of the setting, with dots if it is nested. */
@@ -91,18 +90,20 @@ function formatValues(pair: BeforeAfter<Node>, name: string): Omit<SettingChange
   if (isWithheldOn(after, name)) return { ...hidden, openBefore: oldValue }
   if (becomesUnknown) return hidden
 
-  return { ...(formatSeedLists(pair, name) ?? { before: oldValue, after: formatValue(after, name) }), becomesUnknown }
+  // Two classes may differ only in a parameter that is hidden.
+  const values = formatSeedLists(pair, name) ?? { before: oldValue, after: formatValue(after, name) }
+  return values.before === values.after && /: …/.test(oldValue ?? '') ? hidden : { ...values, becomesUnknown }
 }
 
-/** Checks whether either value of a setting must not be shown, although its name is no secret's. */
+/** Checks whether either value of a setting must not be shown. */
 export const isWithheld = ({ before, after }: BeforeAfter<Node>, name: string): boolean =>
   isWithheldOn(before, name) || isWithheldOn(after, name)
 
 function isWithheldOn(node: Node, name: string): boolean {
   const value = node.yaml && collectEntries(node.yaml).get(name)?.value
-  // Anything may be a secret under a key that no version knows.
-  const isKnown = listSeriesWithSetting(name.split('.')[0]!).length > 0
-  return !!value && (hasSecretOrigin(node, value.span) || !(isKnown || isHarmlessValue(getSpanText(value.span))))
+  // The parts of a list or a class are asked about when they are formatted.
+  const text = value?.kind === 'scalar' ? value.text : '…'
+  return !!value && !mayShow({ place: 'setting', key: name, text, span: value.span, node })
 }
 
 /** Nodes with the same key have the same defaults. */
@@ -197,9 +198,10 @@ const maxDisplayLength = 80
 
 function formatValue(node: Node, name: string): string | undefined {
   const value = knownValue(getSetting(node, name))
-  const text = knownValue(getRawNodeSetting(node, name)) ?? (value === undefined ? undefined : formatAsYaml(value))
-  if (text === undefined || isSecretValue(name.slice(name.lastIndexOf('.') + 1), text)) return undefined
-  if (value !== undefined && hasSecret(value)) return undefined
+  const text =
+    knownValue(getRawNodeSetting(node, name)) ??
+    (value === undefined ? undefined : formatAsYaml(hideSettingParts(node, name, value)))
+  if (text === undefined || !mayShow({ place: 'setting', key: name, text, span: undefined })) return undefined
   const simple = toSimpleClassName(text)
   return simple.length > maxDisplayLength ? `${simple.slice(0, maxDisplayLength - 1)}…` : simple
 }
@@ -215,11 +217,6 @@ function formatAsYaml(value: SettingValue): string {
   return [className, ...entries.map(([, inner]) => inner)].map(formatAsYaml).join(' ')
 }
 
-const hasSecret = (value: SettingValue, key = ''): boolean =>
-  typeof value === 'object'
-    ? Object.entries(value).some(([innerKey, inner]) => hasSecret(inner, innerKey))
-    : isSecretValue(key, String(value))
-
 /** Returns the seeds of a node in both revisions, if they are known and its provider stays the same class. */
 export function listSeedTexts(pair: BeforeAfter<Node>): BeforeAfter<readonly string[]> | undefined {
   const nodes = [pair.before, pair.after]
@@ -233,5 +230,6 @@ export function listSeedTexts(pair: BeforeAfter<Node>): BeforeAfter<readonly str
 function formatSeedLists(pair: BeforeAfter<Node>, name: string): BeforeAfter<string> | undefined {
   const seeds = name === 'seed_provider' ? listSeedTexts(pair) : undefined
   const [before, after] = [seeds?.before, seeds?.after].map(list => list?.toSorted().join(','))
-  return before && after && before !== after && !hasSecret([before, after]) ? { before, after } : undefined
+  const isShown = (text: string) => mayShow({ place: 'setting', key: name, text, span: undefined })
+  return before && after && before !== after && isShown(before) && isShown(after) ? { before, after } : undefined
 }

@@ -298,7 +298,7 @@ function describeValue({ kind, key, openBefore, before = openBefore, after }: Re
   if (kind === 'node-added') return `without node ${key}`
   if (kind === 'node-removed') return `with node ${key} still in them`
   if (before === undefined) return after === undefined ? undefined : `without ${code(key)}`
-  if (before.endsWith('…')) return undefined
+  if (before.includes('…')) return undefined
   if (kind === 'version') return `with Cassandra ${before}`
   if (before === 'set') return `with ${code(key)}`
   if (kind !== 'setting') return `with ${code(key)} at ${before}`

@@ -136,6 +136,13 @@ export function redactJvmFlag(text: string): string {
   return name && separator >= 0 ? `${text.slice(0, name.index + separator + 1)}…` : text
 }
 
+export function splitJvmFlag(flag: string): readonly [string, string] {
+  if (/^-XX:[+-]/.test(flag)) return [`-XX:${flag.slice(5)}`, flag[4] === '+' ? 'on' : 'off']
+  if (/^-X(?:m[xsn]|ss)\d/.test(flag)) return [flag.slice(0, 4), flag.slice(4)]
+  const equals = flag.indexOf('=')
+  return equals < 0 ? [flag, 'set'] : [flag.slice(0, equals), flag.slice(equals + 1)]
+}
+
 const unitBytes: Readonly<Record<string, number>> = { '': 1, k: 2 ** 10, m: 2 ** 20, g: 2 ** 30, t: 2 ** 40 }
 
 /**

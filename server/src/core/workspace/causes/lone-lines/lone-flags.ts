@@ -3,15 +3,14 @@
 import { memoize } from '../../../cache/memoize.ts'
 import { mentionsProtection } from '../../../catalog/protection-names.ts'
 import { getJavaOptionNeed, isListedJavaOption } from '../../../catalog/setting-needs.ts'
-import { isJvmFlagShown, splitJvmFlag } from '../../../changes/option-changes.ts'
 import { unique } from '../../../collections/lists.ts'
 import { nodeSettingEntity, settingEntity } from '../../../model/entity.ts'
 import { getHeap } from '../../../model/node/heap.ts'
-import { getJvmFacts, type JvmFlag, parseJvmSize } from '../../../model/node/jvm-facts.ts'
+import { getJvmFacts, type JvmFlag, parseJvmSize, splitJvmFlag } from '../../../model/node/jvm-facts.ts'
+import { mayShowJvmFlag } from '../../../model/node/may-show.ts'
 import type { Node } from '../../../model/node/node.ts'
 import type { LoneLine } from '../../../rules/drift/odd-one-out.ts'
 import { deleteLines, insertLineAbove, insertLinesBelow, replaceSpan } from '../../../rules/shared/line-edits.ts'
-import { containsSecret } from '../../../source/redact-secrets.ts'
 import { baseName } from '../../../source/source-file.ts'
 import { createSpan, getSpanText, toAnchorSpan } from '../../../source/span.ts'
 import type { TextEdit } from '../../../source/text-edit.ts'
@@ -64,7 +63,12 @@ const showsAllFlags = (node: Node): boolean =>
 
 const nameCollector = (node: Node): string | undefined => getHeap(node).collectors.find(({ flag }) => flag)?.name
 
-const isShown = ({ text }: Option): boolean => isJvmFlagShown(text) && !containsSecret(text)
+/** Free text, such as the key of an agent, may differ on each host. A value from a vault is compared like any other. */
+const isCompared = ({ text }: Option): boolean => mayShowJvmFlag({ text, span: undefined })
+
+/** A slip in its name may make a flag look foreign, so only the origin is asked about. */
+const isHidden = (option: Option | undefined, node: Node): boolean =>
+  option !== undefined && !mayShowJvmFlag({ text: '', span: option.span }, node)
 
 interface Difference {
   readonly node: Node
@@ -133,7 +137,7 @@ function describeDifference({ node, model, own, theirs }: Difference, read: Read
   const { name } = (theirs ?? own)!
   const isMistake = own && theirs && isMistyped(own, theirs)
   // A slip of a value that may be shown is no secret.
-  if ((theirs && !isShown(theirs)) || (own && !isShown(own) && !isMistake)) return undefined
+  if ((theirs && !isCompared(theirs)) || (own && !isCompared(own) && !isMistake)) return undefined
   if (!theirs && isListedJavaOption(name)) return undefined
 
   const gap = own ? undefined : locateGap(read(node), read(model), theirs!)
@@ -152,6 +156,7 @@ function describeDifference({ node, model, own, theirs }: Difference, read: Read
     expected: theirs?.text,
     witness: theirs?.span,
     isMistake,
+    isHidden: isHidden(own, node) || isHidden(theirs, model),
     edit: isPlain || isMistake ? (gap?.edit ?? (own && editOption(own, theirs))) : undefined,
     formerFindings: name.startsWith('-XX:') ? [former] : [],
   }
@@ -171,7 +176,7 @@ function locateGap(own: ReadonlyMap<string, Option>, model: ReadonlyMap<string, 
   const isInSameFile = ({ file }: Option) => baseName(file.path) === baseName(missing.file.path)
   const neighbors = [...model].flatMap(([id, { span }]) => {
     const option = own.get(id)
-    return option && isInSameFile(option) && isShown(option)
+    return option && isInSameFile(option) && mayShowJvmFlag(option)
       ? { option, isBefore: span.start < missing.span.start }
       : []
   })

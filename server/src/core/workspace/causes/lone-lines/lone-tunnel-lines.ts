@@ -2,12 +2,12 @@
 
 import { groupBy } from '../../../collections/group-by.ts'
 import { type Entity, peerEntity, settingEntity } from '../../../model/entity.ts'
+import { mayShow } from '../../../model/node/may-show.ts'
 import type { Node } from '../../../model/node/node.ts'
 import type { LoneLine } from '../../../rules/drift/odd-one-out.ts'
 import { insertLinesBelow, replaceSpan } from '../../../rules/shared/line-edits.ts'
 import { knownValue } from '../../../source/fact.ts'
 import { containsPlaceholder } from '../../../source/placeholder.ts'
-import { containsSecret } from '../../../source/redact-secrets.ts'
 import { baseName } from '../../../source/source-file.ts'
 import { getSpanText, type Span, toAnchorSpan } from '../../../source/span.ts'
 import type { WireGuardSetting } from '../../../syntax/wireguard/syntax-tree.ts'
@@ -66,7 +66,7 @@ function compareLine(sections: readonly Section[], key: string): readonly LoneLi
   // A line that only one host has is for its own network, as a keepalive behind NAT is.
   if (!loner || !theirs) return []
   const [found, expected] = [own && getSpanText(own.lineSpan), getSpanText(theirs.lineSpan)]
-  if ([found ?? '', expected].some(text => containsPlaceholder(text) || containsSecret(text))) return []
+  if ([found ?? '', expected].some(containsPlaceholder)) return []
 
   return [
     {
@@ -78,6 +78,9 @@ function compareLine(sections: readonly Section[], key: string): readonly LoneLi
       expected,
       expectedValue: theirs.value,
       witness: theirs.valueSpan,
+      isHidden: [own, theirs].some(
+        line => line && !mayShow({ place: 'wireguard', key, text: line.value, span: line.valueSpan }),
+      ),
       edit: own
         ? replaceSpan(own.valueSpan, getSpanText(theirs.valueSpan))
         : insertLinesBelow(loner.settings.at(-1)?.lineSpan ?? loner.header, expected),
@@ -86,7 +89,7 @@ function compareLine(sections: readonly Section[], key: string): readonly LoneLi
   ]
 }
 
-/** A command may have a secret, so only a mistyped path in it is shown. */
+/** Commands may differ between hosts, so only a mistyped path in one is reported. */
 function compareHooks(sections: readonly Section[], key: string): readonly LoneLine[] {
   const listHooks = ({ settings }: Section) => settings.filter(setting => setting.key === key)
   const listWords = (section: Section) =>
@@ -109,5 +112,7 @@ function compareHooks(sections: readonly Section[], key: string): readonly LoneL
   const start = valueSpan.start + getSpanText(valueSpan).indexOf(found)
   const span = { ...valueSpan, start, end: start + found.length }
   const edit = replaceSpan(span, expected)
-  return [{ node: loner.node, key, entity: loner.getEntity(key), span, found, expected, edit, isMistake: true }]
+  const isHidden = !mayShow({ place: 'wireguard', key, text: `${own[index - 1]} ${found}`, span })
+  const entity = loner.getEntity(key)
+  return [{ node: loner.node, key, entity, span, found, expected, edit, isMistake: true, isHidden }]
 }

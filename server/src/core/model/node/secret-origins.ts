@@ -3,13 +3,13 @@
  * variable that also feeds a secret.
  */
 
-import { memoize } from '../cache/memoize.ts'
-import type { Node } from '../model/node/node.ts'
-import { getLineStarts, getLineText } from '../source/line-index.ts'
-import { isSecretName, redactLine } from '../source/redact-secrets.ts'
-import { findSegmentIndex, getOriginChain, isRendered } from '../source/rendered-file.ts'
-import { baseName, type SourceFile } from '../source/source-file.ts'
-import { createSpan, getSpanKey, getSpanText, type Span } from '../source/span.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { getLineStarts, getLineText } from '../../source/line-index.ts'
+import { isSecretName, redactLine } from '../../source/redact-secrets.ts'
+import { findSegmentIndex, getOriginChain, isRendered } from '../../source/rendered-file.ts'
+import { baseName, type SourceFile } from '../../source/source-file.ts'
+import { createSpan, getSpanKey, getSpanText, type Span } from '../../source/span.ts'
+import type { Node } from './node.ts'
 
 /** Lists everything that a part of a rendered file is made of. */
 function listOrigins({ file, start, end }: Span): readonly Span[] {
@@ -41,9 +41,10 @@ function isInSecretStore({ file: { path, text }, start }: Span): boolean {
   return /^kind: {1,9}Secret\b/m.test(text.slice(text.lastIndexOf('\n---', start) + 1, end < 0 ? undefined : end))
 }
 
-export function hasSecretOrigin({ yaml, environmentScript, jvmOptions }: Node, span: Span | undefined): boolean {
-  const files = [yaml, environmentScript, ...jvmOptions].flatMap(parsed => parsed?.file ?? [])
-  return (span ? listOrigins(span) : []).some(
+export function hasSecretOrigin(span: Span, node: Node | undefined): boolean {
+  const parsed = node ? [node.yaml, node.environmentScript, ...node.jvmOptions] : []
+  const files = [span.file, ...parsed.flatMap(each => each?.file ?? [])]
+  return listOrigins(span).some(
     origin =>
       isInSecretStore(origin) ||
       (getSpanText(origin).includes('vault_') && !getSpanText(origin).includes('\n')) ||
