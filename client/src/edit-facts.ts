@@ -16,7 +16,7 @@ export async function editFacts(
   const { edit: response, problem = '', folder } = await askServer(client, 'foretell/stateFacts', request)
   if (!response) return void showProblem(problem, folder)
 
-  const { text, before, selection, rest } = response
+  const { text, before, selection, rest, notice } = response
   const uri = vscode.Uri.parse(response.uri)
   const existing = before === null ? undefined : await vscode.workspace.openTextDocument(uri)
   const wasDirty = existing?.isDirty
@@ -39,11 +39,12 @@ export async function editFacts(
     preserveFocus: !range,
     ...(range && { selection: range }),
   })
+  if (notice) void vscode.window.showInformationMessage(notice)
   return rest
 }
 
 async function showProblem(problem: string, folder: string | undefined): Promise<void> {
-  if (folder === undefined) return void vscode.window.showWarningMessage(problem)
+  if (folder === undefined) return void vscode.window.showWarningMessage(problem.replaceAll('`', ''))
   if ((await vscode.window.showInformationMessage(problem, 'Open Folder')) === undefined) return
 
   // Another folder would replace the one that is open.

@@ -72,7 +72,7 @@ test.each([
   const [first] = answer!.remedies!
   expect(first?.title ?? answer!.faults?.[0]?.headline).toContain(remedy)
   const trial = first && { ...first, lose: answer!.lose }
-  expect(runToCompletion(askWhatIf(snapshot, { cluster, lose: answer!.lose, trial })).isTrial).toBe(first && true)
+  expect(runToCompletion(askWhatIf(snapshot, { cluster, lose: answer!.lose, trial })).question?.trial).toBe(trial)
 })
 
 test('without the panel, the page of a keyspace has the remedy', () => {

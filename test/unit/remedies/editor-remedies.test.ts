@@ -50,7 +50,7 @@ describe('the editor', () => {
     const { remedies = [] } = simulate().answer!
     expect(remedies).not.toEqual([])
     for (const { title } of remedies)
-      expect(simulate({ title, lose })).toMatchObject({ isTrial: true, answer: { result: 'ok' } })
+      expect(simulate({ title, lose })).toMatchObject({ question: { trial: { title } }, answer: { result: 'ok' } })
     expect(simulate({ title: remedies[0]!.title, lose }).answer!.trialPlan).toMatchObject({ answers: { dc: 'east' } })
     expect(simulate({ title: 'No longer offered', lose })).toMatchObject({
       answer: { result: 'fails' },

@@ -143,7 +143,9 @@ describe('the banner of a failure', () => {
     })
     const lines = read(ask(snapshot, { lose: [`node:${nodes[1]!.address}`] }))
     expect(lines[0]).toBe(`FAIL With ${nodes[1]!.address} also down, shop fails`)
-    expect(lines.at(-1)).toBe('This answer rests on *status.txt*, which may be out of date.')
+    expect(ask(snapshot, {}).basis).toBe(
+      `${nodes[0]!.address} already down in ops/status.txt, which may be out of date`,
+    )
     expect(ask(snapshot, {}).banner.headline).toMatch(`With ${nodes[0]!.address} down now, `)
   })
 })

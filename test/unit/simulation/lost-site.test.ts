@@ -95,7 +95,7 @@ describe('several clusters', () => {
     const workspace = createWorkspace({ today: '2026-01-31' })
     workspace.apply({ set: estateFiles })
     const summarize = (text: string) =>
-      runToCompletion(handleSimulate(workspace.snapshot(), { lose: [text], summarize: true })).summaries
+      runToCompletion(handleSimulate(workspace.snapshot(), { lose: [], typed: text })).offers
     expect(summarize('fra')).toMatchObject([
       { cluster: 'core', status: 'FAIL', lose: ['dc:fra'], clients: ['services/shipping/store.py'] },
       { cluster: 'cache', status: 'FAIL', clients: [] },

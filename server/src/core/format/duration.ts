@@ -24,6 +24,10 @@ export function formatDuration(millis: number, precision: DurationPrecision = 'e
   return word ? `${amount} ${word}${amount === '1' ? '' : 's'}` : `${amount} ${unit}`
 }
 
+/** Formats a duration as `--for` and foretell.yaml take it, such as `6h`. */
+export const formatDurationValue = (seconds: number): string =>
+  formatDuration(seconds * 1000, 'exact', true).replace(' ', '')
+
 function chooseUnit(millis: number, precision: DurationPrecision): Unit {
   if (precision === 'rounded' && millis === millisPerUnit.h) return 'h'
   // An inexact duration uses a unit only from two of that unit upward, because 90 min is easier to read than 1.5 h.

@@ -20,6 +20,7 @@ import { buildFailureReport } from './failure-report.ts'
 import { type FailureTarget, listClusterFailureTargets } from './failure-target-list.ts'
 import { buildMeshFailureReport } from './mesh/mesh-failure-report.ts'
 import { listMeshFailureTargets } from './mesh/mesh-map.ts'
+import { describeBasis } from './what-if/banner-sources.ts'
 import { markMeshFaults } from './what-if/find-faults.ts'
 import type { Standing } from './what-if/scorecard-answer.ts'
 import { buildClusterAnswer, buildMeshAnswer, buildRestartField, type WhatIfAnswer } from './what-if/what-if-answer.ts'
@@ -52,7 +53,12 @@ export function* precomputeSimulations(
       const [failure, page] = result.ok ? [result.value.report.clusters[0], result.value.pages[0]] : []
       if (!failure || !page) return undefined
       const current = lose.length === 0 && buildRestartField(cluster)
-      answers.push({ ...buildClusterAnswer(failure, page, { scorecard, faults }), lose, ...current })
+      answers.push({
+        ...buildClusterAnswer(failure, page, { scorecard, faults }),
+        basis: describeBasis(page, snapshot),
+        lose,
+        ...current,
+      })
       return summarizeClusterFailure(target, page.lines)
     }
 
