@@ -63,7 +63,7 @@ export function describeMissingReplication(
   if (after?.rivals) return `The new replication is unknown, because ${describeRivals(after.rivals, after.cluster)}.`
   const text = change.action === 'changed' ? (change.after?.display ?? '') : ''
   if (containsPlaceholder(text) || (after && (after.stated || !hasKnownReplication(after))))
-    return 'The repairs that it needs depend on the new replication, which is unknown. Write that without variables.'
+    return `The repairs that it needs depend on the new replication, which is unknown. ${adviseOnUnknownMap(text)}`
   if (!pair || !hasKnownReplication(pair.before)) return describeUnknownBase(cluster !== undefined)
 
   if (pair.before.isObserved)
@@ -78,6 +78,11 @@ export function describeMissingReplication(
     pair.after.statement.file === change.span.file && pair.after.statement.start === change.operation.span.start
   return isOnlyEdit && isLast ? undefined : withoutProcedure
 }
+
+const adviseOnUnknownMap = (text: string): string =>
+  !containsPlaceholder(text) && text.includes('NetworkTopologyStrategy') && text.includes('replication_factor')
+    ? 'Name each datacenter instead of `replication_factor`.'
+    : 'Write that without variables.'
 
 /** Output belongs to a cluster with nodes. */
 export const describeUnknownBase = (hasNodes: boolean): string =>

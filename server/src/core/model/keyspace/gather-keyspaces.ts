@@ -29,6 +29,7 @@ import type {
 import { toKeyspaceName } from '../names.ts'
 import { findPreemptedCreation, resolveCompetingDefinitions } from './competing-definitions.ts'
 import { isDescribed } from './described-statements.ts'
+import { fillEmptyDatacenters } from './kept-factors.ts'
 import { gatherKeyspaceContents, listEffectiveStatements, noContents } from './keyspace-contents.ts'
 import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
 import { compareScriptPaths } from './migration-name.ts'
@@ -116,7 +117,7 @@ export function gatherKeyspaces(
     contents = gatherKeyspaceContents(sortSchemasByExecutionOrder(files), selected),
   }: ScriptContext = {},
 ): readonly Keyspace[] {
-  const context = { version, defaultRf: getKeyspaceRelatedSettings(cluster).defaultRf }
+  const context = { cluster, version, defaultRf: getKeyspaceRelatedSettings(cluster).defaultRf }
   const scripts = sortSchemasByExecutionOrder(files)
   const steps = scripts.flatMap(script => listSteps(script, selected))
   const stray = listStrayAlters(files, steps, selected)
@@ -181,7 +182,7 @@ const mayAlter = ({ statement: { name } }: KeyspaceStep, { text }: CqlName): boo
 function replaySteps(
   name: string,
   steps: readonly KeyspaceStep[],
-  context: Pick<ExecutionContext, 'version' | 'defaultRf'>,
+  context: Pick<ExecutionContext, 'cluster' | 'version' | 'defaultRf'>,
 ): KeyspaceDraft | undefined {
   let draft: KeyspaceDraft | undefined
   for (const { statement, script } of steps) {
@@ -209,6 +210,7 @@ function findAcceptedMap(
 }
 
 interface ExecutionContext {
+  readonly cluster: Cluster | undefined
   readonly version: CassandraVersion
   readonly defaultRf: Fact<number>
   /** The statement describes a keyspace that exists, so it is not validated. */
@@ -220,7 +222,7 @@ interface ExecutionContext {
 function applyKeyspaceStatement(
   draft: KeyspaceDraft,
   statement: CqlKeyspaceStatement,
-  { version, defaultRf, isRecord, hasConflict }: ExecutionContext,
+  { cluster, version, defaultRf, isRecord, hasConflict }: ExecutionContext,
 ): void {
   if (!isRecord && createsSystemKeyspace(statement, version)) {
     draft.statements.push({ statement, before: draft.replication, applied: false })
@@ -243,12 +245,9 @@ function applyKeyspaceStatement(
   // was meant, so it is kept.
   if (exists && !applied) return
   if (replication) {
-    draft.replication = resolveReplication(
-      typeof previous === 'object' ? previous : undefined,
-      replication,
-      version.series,
-      defaultRf,
-    )
+    const current = typeof previous === 'object' ? previous : undefined
+    const stated = fillEmptyDatacenters(replication, current, cluster)
+    draft.replication = resolveReplication(current, stated, version.series, defaultRf)
     draft.statement = statement.span
     draft.nameSpan = statement.name!.span
   }

@@ -44,13 +44,15 @@ export function adviseOnFactors(subject: AdvisedKeyspace, factors: RfByDatacente
   const getCurrent = (name: string): number => from.get(name) ?? 0
   const isFirst = [...factors.keys()].every(name => getCurrent(name) === 0)
   const isLowering = [...factors].some(([name, rf]) => rf < getCurrent(name))
+  const isRaising = [...factors].some(([name, rf]) => rf > getCurrent(name))
 
   const hasChoice = isFirst || from.size > 1 || (subject.cluster?.datacenters.length ?? 0) > 1
   const targets = [...groupBy(factors, ([, rf]) => rf)].map(([rf, group]) => {
     const names = group.map(([name]) => name)
     return `${isFirst ? 'RF' : 'to'} ${rf}${hasChoice ? ` in ${formatList(names, 5)}` : ''}`
   })
-  const verb = isFirst ? 'give' : `${isLowering ? 'lower' : 'raise'} the replication factor of`
+  const direction = isLowering ? 'lower' : 'raise'
+  const verb = isFirst ? 'give' : `${isLowering && isRaising ? 'change' : direction} the replication factor of`
 
   const to = new Map([...factors, ...[...from].filter(([name]) => !factors.has(name))])
   const action = `${verb} ${subject.keyspace} ${formatList(targets, 5)}`

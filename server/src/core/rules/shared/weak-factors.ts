@@ -28,6 +28,11 @@ export function locateWeakFactors(keyspace: Keyspace, datacenters: readonly stri
   if (keyspace.replication.kind === 'simple' && listStrategyDatacenters(keyspace.cluster))
     return { span: factors[0].span, fixes: () => fixStrategy(keyspace, recommendedRf) }
 
+  // A factor that a later ALTER has kept is in a statement that has run.
+  const { file, start } = keyspace.statement
+  if (factors.some(({ span }) => span.file !== file || span.start < start))
+    return { span: factors[0].span, fixes: () => [] }
+
   const edits = unique(factors.map(({ span }) => span)).map(span => ({
     span,
     newText: getSpanText(span).replace(/\d+/, String(recommendedRf)),

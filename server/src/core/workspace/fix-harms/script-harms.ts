@@ -159,9 +159,11 @@ function listMovedKeyspaces(before: ParsedCql, after: ParsedCql, target: ScriptT
     // Nothing moves if the new replication equals the earlier one of the script, or the one that saved output shows.
     const running = target.cluster && listObservedKeyspaces(target.cluster).find(({ name }) => name === keyspace)
     const modeled = target.cluster?.keyspaces.find(({ name }) => name === keyspace)
-    // A map without factors gets those of default_keyspace_rf, which only the model knows.
-    const effective =
-      written && written.factors.size === 0 && modeled ? toPlacement(modeled.replication, target) : written
+    // Only the model knows the factors that come from default_keyspace_rf, and those that an ALTER keeps.
+    const isLastAlter =
+      original?.kind === 'alter-keyspace' && modeled && getSpanText(modeled.statement) === getSpanText(original.span)
+    const isModeled = written && modeled && (written.factors.size === 0 || isLastAlter)
+    const effective = isModeled ? toPlacement(modeled.replication, target) : written
     const known = [effective, running && toPlacement(running.replication, target)].flatMap(other => other || [])
     if (known.some(other => listChangedDatacenters(other, placement).length === 0)) return []
 
