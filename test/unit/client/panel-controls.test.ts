@@ -21,7 +21,7 @@ test('the dots keep the level of the verdict, until another level is tried', asy
   expect(readDots()[0]).toBe('(●●●○)○○')
 
   await click(findAll('.levels-menu > button')[0]!)
-  expect(read('.overlap')[0]).toContain('4 + 4 > RF 6')
+  expect(read('.overlap')[0]).toContain('4 replicas read + 4 written is more than 6')
   expect(read('.popup button')).toEqual(['Enter the real levels…'])
 
   await click('End trial')

@@ -33,8 +33,7 @@ test('RF 2 spares no node', () => {
     | Level | Needs | Nodes may fail | Node db1 down |
     | --- | --- | --- | --- |
     | LOCAL_QUORUM (assumed) | 2 of 2 | 0 | ●○ fails |
-    | QUORUM | 3 of 4 | 1 | ●●●○ works |
-    At LOCAL_QUORUM, reads see the latest write only within one datacenter: R + W = 2 + 2 > RF 2."
+    At LOCAL_QUORUM, reads see the latest write only within one datacenter, where 2 replicas read + 2 written is more than 2."
   `)
 })
 
@@ -56,7 +55,7 @@ test('the datacenter with fewer replicas comes first', () => {
     | --- | --- | --- | --- |
     | LOCAL_QUORUM (yours) | 2 of 2 in dc2 | 0 | ●○ fails |
     | ONE (yours) | 1 of 5 | 4 | ●●●●○ works |
-    ONE reads may miss the latest LOCAL_QUORUM write: R + W = 1 + 2 ≤ RF 5."
+    ONE reads may miss the latest LOCAL_QUORUM write, because 1 replica read + 2 written in dc1 is not more than 5."
   `)
 })
 
@@ -68,7 +67,7 @@ test('QUORUM needs both of two datacenters', () => {
     | --- | --- | --- | --- |
     | QUORUM (yours) | 4 of 6 | 2 | ●●●○○○ fails |
     | ONE (yours) | 1 of 6 | 5 | ●●●○○○ works if its traffic moves |
-    ONE reads may miss the latest QUORUM write: R + W = 1 + 4 ≤ RF 6."
+    ONE reads may miss the latest QUORUM write, because 1 replica read + 4 written is not more than 6."
   `)
 })
 
@@ -81,7 +80,7 @@ test('RF 5 spares two nodes', () => {
     | LOCAL_QUORUM (assumed) | 3 of 5 | 2 | ●●●●○ works |
     | LOCAL_ONE | 1 of 5 | 4 | ●●●●○ works |
     | ALL | 5 of 5 | 0 | ●●●●○ fails |
-    At LOCAL_QUORUM, reads see the latest write: R + W = 3 + 3 > RF 5."
+    At LOCAL_QUORUM, reads see the latest write, because 3 replicas read + 3 written is more than 5."
   `)
 })
 
@@ -93,7 +92,7 @@ test('a write at ALL is seen by any read', () => {
     | --- | --- | --- | --- |
     | ALL (yours) | 3 of 3 | 0 | ●●○ fails |
     | ONE (yours) | 1 of 3 | 2 | ●●○ works |
-    ONE reads see the latest ALL write: R + W = 1 + 3 > RF 3."
+    ONE reads see the latest ALL write, because 1 replica read + 3 written is more than 3."
   `)
 })
 
@@ -108,9 +107,9 @@ test('replicas without a node do not count', () => {
     QUORUM needs a majority of the 5 replicas: ⌊5/2⌋ + 1 = 3, but only 2 exist.
     | Level | Needs | Nodes may fail | Now |
     | --- | --- | --- | --- |
-    | QUORUM (yours) | 3 of 5 | 0 | ●●○○○ fails |
-    | ONE (yours) | 1 of 5 | 1 | ●●○○○ works |
-    ONE reads may miss the latest QUORUM write: R + W = 1 + 3 ≤ RF 5."
+    | QUORUM (yours) | 3 of 5 | 0, because only 2 replicas exist | ●●○○○ fails |
+    | ONE (yours) | 1 of 5 | 1, because only 2 replicas exist | ●●○○○ works |
+    ONE reads may miss the latest QUORUM write, because 1 replica read + 3 written is not more than 5."
   `)
 })
 
@@ -120,9 +119,9 @@ test('SimpleStrategy ensures no local replicas', () => {
     LOCAL_QUORUM needs a majority of the 3 replicas: ⌊3/2⌋ + 1 = 2, in its datacenter, which SimpleStrategy does not ensure.
     | Level | Needs | Nodes may fail | Now |
     | --- | --- | --- | --- |
-    | LOCAL_QUORUM (yours) | 2 of 3 | 0 | ○○○ fails |
+    | LOCAL_QUORUM (yours) | 2 of 3 | 0, because of SimpleStrategy (replicas allow 1) | ○○○ fails |
     | ONE (yours) | 1 of 3 | 2 | ●●● works |
-    ONE reads may miss the latest LOCAL_QUORUM write: R + W = 1 + 2 ≤ RF 3."
+    ONE reads may miss the latest LOCAL_QUORUM write, because 1 replica read + 2 written is not more than 3."
   `)
 })
 
@@ -152,10 +151,18 @@ test('only an application in both datacenters can move its traffic', () => {
 })
 
 test.each([
-  ['QUORUM', 'QUORUM', 'see the latest write: R + W = 4 + 4 > RF 6.'],
-  ['LOCAL_QUORUM', 'EACH_QUORUM', 'see the latest EACH_QUORUM write: R + W = 2 + 2 > RF 3.'],
-  ['LOCAL_QUORUM', 'QUORUM', 'may miss the latest QUORUM write: R + W = 2 + 4 ≤ RF 6.'],
-  ['ALL', 'ANY', 'may miss the latest ANY write: R + W = 6 + 0 ≤ RF 6.'],
+  ['QUORUM', 'QUORUM', 'see the latest write, because 4 replicas read + 4 written is more than 6.'],
+  [
+    'LOCAL_QUORUM',
+    'EACH_QUORUM',
+    'see the latest EACH_QUORUM write, because 2 replicas read + 2 written is more than 3.',
+  ],
+  [
+    'LOCAL_QUORUM',
+    'QUORUM',
+    'may miss the latest QUORUM write, because 2 replicas read + 4 written is not more than 6.',
+  ],
+  ['ALL', 'ANY', 'may miss the latest ANY write, because 6 replicas read + 0 written is not more than 6.'],
 ])('reads at %s after a write at %s', (read, write, sentence) => {
   const snapshot = openWorkloads(`read: ${read}, write: ${write}, clients: [dc1]`)
   expect(show(snapshot)).toContain(sentence)

@@ -54,14 +54,23 @@ export interface QuorumHover {
   readonly cause?: Span
 }
 
+const charactersPerLine = 110
+
 /** `maxRows` is exceeded only for levels in use that fail. */
 export function renderKeyspaceHover(answer: KeyspaceTolerance, maxRows = 3): QuorumHover {
   const { levels, survival, keyspace, subject } = answer
   const { level, required } = levels[0]!
   const unit = chooseShownUnit(answer)
   const notes = joinSentences(...listNotes(answer))
-  // A weak keyspace also gets a line of help.
-  const outcomes = listLevelOutcomes(answer, unit, notes || isWeak(answer) ? Math.min(2, maxRows) : maxRows)
+  const all = listExpectedRequests(subject.scenario.cluster, subject.selection).requests
+  const overlap =
+    !keyspace.isSystem &&
+    describeOverlap(keyspace, [...all, ...subject.expected.requests], { levels: levels.map(used => used.level) })
+
+  // A weak keyspace also gets a line of help, and a long sentence on reads and writes takes a second line.
+  const size = notes || isWeak(answer) ? Math.min(2, maxRows) : maxRows
+  const outcomes = listLevelOutcomes(answer, unit, size, overlap && overlap.length > charactersPerLine ? 1 : 0)
+
   const [needs, ...otherNeeds] = describeNeeds(level, required, toQuorumSubject(survival))
   const neededNodes = describeNeededNodes(subject.scenario.cluster, [])
   const unreachable = findUnreachableReplicas(answer)
@@ -71,10 +80,7 @@ export function renderKeyspaceHover(answer: KeyspaceTolerance, maxRows = 3): Quo
     ...otherNeeds.map(escapeMarkdownText),
     neededNodes && `*Foretell assumed that ${escapeMarkdownText(neededNodes)}.*`,
   )
-  const all = listExpectedRequests(subject.scenario.cluster, subject.selection).requests
-  const overlap =
-    !keyspace.isSystem &&
-    describeOverlap(keyspace, [...all, ...subject.expected.requests], { levels: levels.map(used => used.level) })
+
   const used = outcomes.filter(({ isUsed }) => isUsed).map(outcome => `${outcome.level} ${drawOutcome(outcome)}`)
   const faults = summarizeFaultsBeside(answer)
   const warning = faults && !unreachable?.fault && `**WARN** ${escapeMarkdownText(faults)}.`

@@ -10,7 +10,6 @@ import { getRingReplication } from '../../model/client/workload.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { isSingleNodeWithoutGoal } from '../../model/cluster/single-node.ts'
 import { authKeyspaceName, findLoginWorkload, findPossibleLoginWorkload } from '../../model/keyspace/logins.ts'
-import type { Dependency } from '../../simulation/requests/dependencies.ts'
 import { hasUnknownRoles } from '../../simulation/requests/dependencies.ts'
 import { listLoginRequests } from '../../simulation/requests/expected-requests.ts'
 import { selectKeyspaceRequests } from '../../simulation/requests/select-requests.ts'
@@ -20,7 +19,7 @@ import type { Scenario } from '../../simulation/scenario/scenario.ts'
 import { buildScenario } from '../../simulation/scenario/scenario.ts'
 import type { KeyspaceSurvival } from '../../simulation/tolerance/keyspace-survival.ts'
 import { computeSingleFailureTolerance } from '../../simulation/tolerance/keyspace-survival.ts'
-import type { Tolerance, ToleranceOptions } from '../../simulation/tolerance/tolerance.ts'
+import type { FailureSize, Tolerance, ToleranceOptions } from '../../simulation/tolerance/tolerance.ts'
 import { computeListedTolerance } from '../../simulation/tolerance/tolerance-rows.ts'
 import type { AssessedCluster } from '../../simulation/verdict/assess-failure.ts'
 import { prepareAssessment } from '../../simulation/verdict/assess-failure.ts'
@@ -48,8 +47,8 @@ export interface LevelInUse {
   readonly nodes: number
   /** Replicas are left to spare, and the files do not show whether one more node may be down. */
   readonly isLowerBound: boolean
-  /** What fails with one more node, if not the replicas. */
-  readonly limit: Dependency['kind'] | undefined
+  /** The smallest failure that may break the requests. */
+  readonly limit: FailureSize
 }
 
 /** Lists the requests that rely on a keyspace. A system keyspace has none, unless it has logins or a workload. */
@@ -138,9 +137,8 @@ export function measureLevel(
   // Single failures are much cheaper than the cut sets of a mesh, and settle the common RF 3.
   const single = find({ upTo: 1 })
   const { mayFail, fails } = single.mayFail.size <= 1 || most === 1 ? single : find({})
-  const { size, role, assessment } = mayFail
-  const nodes = single.mayFail.size <= 1 ? 0 : Math.min(most, Math.max(1, size - 1))
-  const limit = nodes < spare ? (assessment?.unmet?.dependency ?? role)?.kind : undefined
+  const nodes = single.mayFail.size <= 1 ? 0 : Math.min(most, Math.max(1, mayFail.size - 1))
+  const limit = fails.size === mayFail.size ? fails : mayFail
   const isLowerBound = nodes > 0 && nodes < spare && fails.size > nodes + 1
   return { level, requests, required: rows.flatMap(({ required }) => required), spare, nodes, limit, isLowerBound }
 }

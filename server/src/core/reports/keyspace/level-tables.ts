@@ -216,7 +216,7 @@ export function renderLevelNeeds(keyspace: Keyspace, level: ConsistencyLevel): s
 }
 
 const causeLabels = {
-  role: ' (because of system_auth)',
+  role: ' (because of logins)',
   views: ' (view updates)',
   forwarding: '',
   pending: ' (pending replicas)',

@@ -1,6 +1,6 @@
 /** Which reads of a keyspace see which writes: a list for its page, and one sentence for its hover. */
 
-import { type ConsistencyLevel, isStronglyConsistent } from '../../analysis/requests/consistency-level.ts'
+import { type ConsistencyLevel, isLocalLevel, isStronglyConsistent } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
@@ -60,7 +60,7 @@ export function renderReadAfterWrite({ replication, datacenters, joining }: Keys
 
   const empty = clients.filter(name => joining.has(name)).map(escapeMarkdownText)
   return [
-    '**Read-after-write consistency** (R + W > RF)',
+    '**Read-after-write consistency** (the replicas read and written must together be more than the RF)',
     claims
       .filter(({ place }) => place === 'the same' || clients.length > 1)
       .map(renderClaim)
@@ -77,11 +77,9 @@ export function renderReadAfterWrite({ replication, datacenters, joining }: Keys
 export function describeOverlap(
   keyspace: Keyspace,
   requests: readonly ExpectedRequest[],
-  {
-    stress = formatBold,
-    levels,
-  }: { readonly stress?: (text: string) => string; readonly levels?: readonly ConsistencyLevel[] } = {},
+  { isPlain, levels }: { readonly isPlain?: boolean; readonly levels?: readonly ConsistencyLevel[] } = {},
 ): string | undefined {
+  const [stress, formatName] = isPlain ? [String, String] : [formatBold, escapeMarkdownText]
   const replication = getRingReplication(keyspace)
   if (!replication) return undefined
 
@@ -131,17 +129,26 @@ export function describeOverlap(
     )
   if (!least) return undefined
 
-  const { read, write, cause, missesRemote, readCount, writeCount, rf, shared } = least
+  const { read, write, cause, missesRemote, shared, isLocal } = least
   if (cause === 'joining')
     return `${read.level} reads ${stress('may miss')} earlier writes until the rebuild has finished.`
 
-  // The sum does not say in which datacenters the replicas are, so it is shown only if it agrees with the answer.
-  const sum = shared > 0 === !cause && `: R + W = ${readCount} + ${writeCount} ${cause ? '≤' : '>'} RF ${rf}`
   const [reads, latest] =
     read.level === write
       ? [`At ${write}, reads`, 'the latest write']
       : [`${read.level} reads`, `the latest ${write} write`]
-  return msg`${reads} ${cause ? stress('may miss') : 'see'} ${latest}${!cause && missesRemote && ' only within one datacenter'}${sum}.`
+  const isLimited = !cause && missesRemote
+  const claim = msg`${reads} ${cause ? stress('may miss') : 'see'} ${latest}${isLimited && ' only within one datacenter'}`
+
+  // The sum does not say in which datacenters the replicas are, so it is shown only if it agrees with the answer.
+  if (shared > 0 !== !cause) return `${claim}.`
+
+  const areEqual = unique(datacenters.map(({ name }) => getDatacenterRf(replication, name))).length <= 1
+  const place = replication.kind !== 'simple' && !areEqual && formatName(read.datacenter)
+  const locate = (level: ConsistencyLevel) => place && !isLocal && isLocalLevel(level) && ` in ${place}`
+  const counts = msg`${least.readCount} [replica|replicas] read${locate(read.level)} + ${least.writeCount} written${locate(write)}`
+  const sum = `${counts} is ${cause ? 'not ' : ''}more than ${least.rf}`
+  return place && isLocal ? `${claim}. In ${place}, ${sum}.` : `${claim}, ${isLimited ? 'where' : 'because'} ${sum}.`
 }
 
 const listTables = memoize(({ statements }: ExpectedRequest) =>

@@ -20,7 +20,7 @@ export interface KeyspaceSettings {
   /** Where another RF goes in the question: in `values`, or in `replication` for all keyspaces. */
   readonly triedIn: 'values' | 'replication' | undefined
   readonly levels: readonly LevelSetting[]
-  /** Whether reads see the latest write, with R + W. */
+  /** Whether reads see the latest write, with the replicas that each needs. */
   readonly overlap: string | undefined
 }
 
@@ -58,6 +58,6 @@ export const getKeyspaceSettings = memoizeByKey((scenario: Scenario, name: strin
       const isAssumed = own.every(({ source }) => source === 'default')
       return own.length > 0 ? { kind, used: unique(own.map(({ level }) => level)), isAssumed, choices } : []
     }),
-    overlap: describeOverlap(keyspace, requests, { stress: text => text }),
+    overlap: describeOverlap(keyspace, requests, { isPlain: true }),
   }
 })
