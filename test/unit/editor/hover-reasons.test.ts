@@ -48,7 +48,7 @@ test.each([
   ['LOCAL_QUORUM', '3 of 5 | 1, because only 4 replicas exist', cluster('1x4', "'dc1': 5")],
   [
     'LOCAL_QUORUM',
-    '2 of 2 | 1, with a failover (replicas allow 0)',
+    '2 of 2 | 1, with a failover (replicas allow 0) | ●●● works in dc2',
     cluster('2x3', "'dc1': 2, 'dc2': 3") +
       at('LOCAL_QUORUM', 'clients: [dc1], failover: [dc2], failoverWhen: unavailable'),
   ],

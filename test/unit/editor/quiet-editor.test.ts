@@ -85,7 +85,7 @@ test('without the panel, the page of a keyspace has the remedy', () => {
 test('the hover promises no spare node if roles have none', () => {
   const snapshot = open(define('shop', 3) + define('system_auth', 1), withLogins)
   expect(getHover(snapshot, 'schema.cql', 18)!.markdown).toContain(
-    '| 2 of 3 | 0 (because of system_auth) | ●●○ **fails** (because of system_auth) |',
+    '| 2 of 3 | 0, because of logins (replicas allow 1) | ●●○ **fails** (because of logins) |',
   )
 })
 
