@@ -47,12 +47,10 @@ export function listVersionChanges({ after: cluster, nodes }: ClusterNodes): rea
 }
 
 /** Returns the image tag, resource field or line of foretell.yaml that states the version, or else the node's span. */
-export function getVersionSpan({ config, name }: Cluster, node: Node): Span {
+export function getVersionSpan({ config }: Cluster, node: Node): Span {
   if (node.deployed?.version && !node.config.version) return node.deployed.version.span
   const nodeSpan = node.config.version ? node.config.span : undefined
-  const clusterConfig = config.clusters.get(name)
-  if (nodeSpan ?? clusterConfig?.version) return nodeSpan ?? clusterConfig!.span
-  return findConfiguredVersionSpan(config) ?? node.span
+  return nodeSpan ?? (config.own?.version ? config.own.span : findConfiguredVersionSpan(config)) ?? node.span
 }
 
 export function findConfiguredVersionSpan({ file }: ProjectConfig): Span | undefined {

@@ -6,6 +6,8 @@
 import { keepBest } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
+import { getPrimaryPath } from '../model/node/draft-version.ts'
+import { isOlderVersion } from '../rules/shared/upgrade-requirements.ts'
 import { computeLineEdits } from '../source/line-diff.ts'
 import { isRendered } from '../source/rendered-file.ts'
 import { baseName, dirName } from '../source/source-file.ts'
@@ -37,7 +39,7 @@ export function applyStepEdit(
   const { contents, versions } = extractVersionEdits(before, drafts)
   const { written, unwritten } = writeToSources(before, contents, hosts, versions.size > 0)
   const files = listFileChanges(before.snapshot, written)
-  let snapshot = files.length === 0 ? before.snapshot : before.snapshot.withTexts(written)
+  let snapshot = files.length === 0 ? before.snapshot : followUpgrades(before, before.snapshot.withTexts(written))
   const problem = `the files would no longer describe cluster ${before.cluster.name}.`
   if (!before.overrides || (unwritten.size === 0 && versions.size === 0)) {
     const cluster = findSameCluster(before, snapshot)
@@ -60,6 +62,19 @@ export function applyStepEdit(
     pendingEdits: [...additions, ...others.edits, ...edits],
     after: { ...before, snapshot, cluster, overrides },
   })
+}
+
+/** `--cassandra` gives the version at the start of a plan, so it ends for a node to which a step gives another. */
+function followUpgrades({ cluster }: PlanClusterState, snapshot: Snapshot): Snapshot {
+  const upgraded = snapshot.nodes.flatMap(({ name, draft, version, config: { version: stated } }) => {
+    if (!stated || !isOlderVersion(version, stated)) return []
+    return cluster.nodes.some(
+      node => node.name === name && (!node.config.version || isOlderVersion(node.config.version, stated)),
+    )
+      ? [[getPrimaryPath(draft), stated] as const]
+      : []
+  })
+  return upgraded.length > 0 ? snapshot.withVersions(new Map(upgraded)) : snapshot
 }
 
 /** Separates the drafts that can be written to workspace files from those that cannot. */

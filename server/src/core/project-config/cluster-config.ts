@@ -26,7 +26,7 @@ export const getClusterConfig = memoizeByKey((config: ProjectConfig, name: strin
     ...config,
     datacenters: new Map([...config.datacenters, ...datacenters]),
     keyspaces: new Map([...config.keyspaces, ...own.keyspaces]),
-    ...omitUndefined({ authentication: own.authentication }),
+    ...omitUndefined({ version: own.version, authentication: own.authentication }),
     workloads: [...inherited, ...own.workloads],
     assertions: [...config.assertions, ...own.assertions],
     own,
@@ -34,6 +34,7 @@ export const getClusterConfig = memoizeByKey((config: ProjectConfig, name: strin
 })
 
 export const hasScopedEntries = ({
+  version,
   schemas,
   datacenters,
   keyspaces,
@@ -42,7 +43,7 @@ export const hasScopedEntries = ({
   assertions,
 }: ClusterConfig): boolean =>
   schemas.length + datacenters.size + workloads.length + assertions.length + keyspaces.size > 0 ||
-  authentication !== undefined
+  (version ?? authentication) !== undefined
 
 /** Checks whether the `schemas` of a cluster name a workspace file. */
 export function isStatedSchema(

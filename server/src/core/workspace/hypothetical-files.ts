@@ -35,6 +35,10 @@ export function createForks(
       return revised.every((file, i) => file === files[i]) ? getSnapshot() : fork(revised, options)
     },
     withMending: mendsPath => fork(files, { ...options, mendsPath }),
+    withVersions(byPath) {
+      const others = [...(options.folderVersionOverrides ?? [])].filter(([path]) => !byPath.has(path))
+      return fork(files, { ...options, folderVersionOverrides: new Map([...byPath, ...others]) })
+    },
     withPaths: mapPath => fork(moveFiles(files, mapPath), forkOptions),
   }
 }

@@ -163,6 +163,7 @@ export function narrowSnapshot(snapshot: Snapshot, selection: Selection): Snapsh
     withDeployments: () => revise => narrow(snapshot.withDeployments(revise)),
     withBaseScripts: () => scripts => narrow(snapshot.withBaseScripts(scripts)),
     withFiles: () => revise => narrow(snapshot.withFiles(revise)),
+    withVersions: () => byPath => narrow(snapshot.withVersions(byPath)),
     withPaths: () => mapPath => narrow(snapshot.withPaths(mapPath)),
     withEdits: () =>
       function* (edits) {

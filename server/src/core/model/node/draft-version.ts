@@ -16,9 +16,10 @@ export function getPrimaryPath({ yaml, rackdc, wireguard, observed }: NodeDraft)
   return (yaml ?? rackdc ?? wireguard[0] ?? observed?.span)?.file.path ?? ''
 }
 
+/** `config` is that of the node's cluster. Until the clusters are known, the top level stands in for it. */
 export function resolveDraftVersion(
   draft: NodeDraft,
-  config: ProjectConfig,
+  config: { readonly version?: ProjectConfig['version'] | undefined },
   getOverride: VersionOverride,
 ): CassandraVersion {
   return (

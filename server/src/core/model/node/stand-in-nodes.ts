@@ -9,7 +9,6 @@ import { memoize } from '../../cache/memoize.ts'
 import { type CassandraVersion, parseImageVersion } from '../../catalog/cassandra-version.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { Deployment } from '../../deployments/deployment.ts'
-import type { ProjectConfig } from '../../project-config/project-config.ts'
 import { certain, getBasis, isUsable, type Joined, likely, onBasis } from '../../source/basis.ts'
 import { listOriginFiles } from '../../source/rendered-file.ts'
 import { dirName } from '../../source/source-file.ts'
@@ -18,6 +17,7 @@ import { officialImageSettings } from '../../syntax/image-script.ts'
 import { markSettingsUnknown } from '../../syntax/image-settings.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Model } from '../build-model.ts'
+import { findNearestVersion } from '../cluster/nearest-clusters.ts'
 import { createNode } from './create-node.ts'
 import { resolveDraftVersion, type VersionOverride } from './draft-version.ts'
 import { looksPartial, toWholeFile } from './excerpts.ts'
@@ -58,8 +58,9 @@ export function listStandIns(
   return [...groups.values()].flatMap(splitIntoNodes).map(group => {
     const { path } = group[0]!.file
     const [use, config, override] = [uses.get(group[0]!)!, model.configs.getConfig(path), getOverride(path)]
-    const inputs = [...group, config, JSON.stringify([use, override])]
-    return cache.getOrCompute(`\0stand-in ${path}`, inputs, () => createStandIn(group, use, config, override))
+    const own = { java: config.java, version: findNearestVersion(path, model.clusters, config) }
+    const inputs = [...group, JSON.stringify([use, own, override])]
+    return cache.getOrCompute(`\0stand-in ${path}`, inputs, () => createStandIn(group, use, own, override))
   })
 }
 
@@ -124,7 +125,7 @@ function splitIntoNodes(files: readonly ParsedFile[]): readonly (readonly Parsed
 function createStandIn(
   files: readonly ParsedFile[],
   use: FileUse,
-  config: ProjectConfig,
+  config: { readonly java?: number | undefined; readonly version?: CassandraVersion | undefined },
   override: CassandraVersion | undefined,
 ): StandIn {
   const { path } = files[0]!.file

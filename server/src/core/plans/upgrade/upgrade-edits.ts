@@ -1,6 +1,8 @@
 /** The file edits of an upgrade: the version of each node, and the settings that the new version needs. */
+
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { getNodeFilePaths, type Node } from '../../model/node/node.ts'
+import { findClusterKey } from '../../project-config/cluster-config.ts'
 import type { VersionMigration } from '../../refactorings/version-migration.ts'
 import {
   findUpgradeMode,
@@ -57,16 +59,25 @@ export function draftNodeUpgrade(
   return drafts.contents
 }
 
-/** Declares the new version for the whole cluster, at the place in foretell.yaml that declared the old version. */
+/** Declares the new version for the whole cluster, and for no other. If it has no place, the nodes keep theirs. */
 export function draftClusterVersion(state: PlanClusterState, target: CassandraVersion): FileTextByPath {
   const drafts = createPlanFileDrafts(state)
-  const { config, name, nodes } = state.cluster
+  const { config, nodes } = state.cluster
+  const scope = findVersionScope(state)
+  if (!scope) return drafts.contents
+
   for (const node of nodes) writeProjectConfig(drafts, state, ['nodes', node.name, 'cassandra'], undefined)
-  const clusterVersion = config.clusters.get(name)?.version
-  const declared = clusterVersion ?? config.version
-  if (declared ? isOlderVersion(declared, target) : !nodes.every(hasDeployedVersion)) {
-    const keys = clusterVersion ? ['clusters', name, 'cassandra'] : ['cassandra']
-    writeProjectConfig(drafts, state, keys, `"${formatCassandraVersion(target)}"`)
-  }
+  if (config.version ? isOlderVersion(config.version, target) : !nodes.every(hasDeployedVersion))
+    writeProjectConfig(drafts, state, [...scope, 'cassandra'], `"${formatCassandraVersion(target)}"`)
   return drafts.contents
+}
+
+/** Returns undefined if namesakes share an entry, because a new entry would hide its other keys from this cluster. */
+function findVersionScope({ snapshot, cluster }: PlanClusterState): readonly string[] | undefined {
+  const { name, config, isOnlyCluster } = cluster
+  const isAlone = isOnlyCluster && snapshot.clusters.filter(other => other.config.file === config.file).length < 2
+  if (isAlone && !config.own?.version) return []
+
+  const key = findClusterKey(config, name) ?? name
+  return isAlone || key === name ? ['clusters', key] : undefined
 }
