@@ -13,7 +13,7 @@ import type { Cluster } from '../core/model/cluster/cluster.ts'
 import { allProcedures } from '../core/plans/all-procedures.ts'
 import { listCandidateProcedures } from '../core/plans/candidate-procedures.ts'
 import { generatePlan } from '../core/plans/generate-plan.ts'
-import { type NamedPlanRequest, selectPlanCluster } from '../core/plans/named-plan.ts'
+import { followPlanCluster, type NamedPlanRequest } from '../core/plans/named-plan.ts'
 import type { PrintablePlan } from '../core/plans/plan.ts'
 import { describePlanError } from '../core/plans/plan-error.ts'
 import { findDataLossQuestion, findNextQuestion } from '../core/plans/plan-questions.ts'
@@ -204,7 +204,7 @@ function startPlan(
   }
 
   const base = starts?.base
-  const isDeployed = base && !undeployed && selectPlanCluster(named, base.snapshot, cluster.name).ok
+  const isDeployed = base && !undeployed && followPlanCluster(named, base.snapshot, snapshot, cluster.name).ok
   const problem = isDeployed ? describeUndeployedStart(result.value, base, snapshot) : undefined
   if (problem !== undefined) return { problem }
 

@@ -2,6 +2,7 @@
 
 import { getReplicationKey } from '../analysis/ring/cluster-topology.ts'
 import { lazy } from '../cache/memoize.ts'
+import { followCluster } from '../changes/match-clusters.ts'
 import { groupBy } from '../collections/group-by.ts'
 import type { Task } from '../control-flow/task.ts'
 import { getRingReplication } from '../model/client/workload.ts'
@@ -57,7 +58,7 @@ function createLenses(
     yield* snapshot.check()
     for (const keyspace of copies) {
       yield* getAnswerTask(snapshot)(keyspace)
-      const before = base && findBeforeEdit(base, keyspace)
+      const before = base && findBeforeEdit(base, snapshot, keyspace)
       if (before) yield* getAnswerTask(base)(before)
     }
   }
@@ -85,13 +86,14 @@ function formatTitle(snapshot: Snapshot, keyspace: Keyspace, base: Snapshot | un
   const { cluster, nameSpan } = keyspace
   const prefix = snapshot.reportingClusters.has(nameSpan.file) ? `${cluster!.name}: ` : ''
   const answer = answerForKeyspace(snapshot, keyspace)
-  const before = base && findBeforeEdit(base, keyspace)
+  const before = base && findBeforeEdit(base, snapshot, keyspace)
   return answer ? prefix + summarizeKeyspace(answer, before && answerForKeyspace(base, before)) : ''
 }
 
-function findBeforeEdit(base: Snapshot, after: Keyspace): Keyspace | undefined {
+function findBeforeEdit(base: Snapshot, edited: Snapshot, after: Keyspace): Keyspace | undefined {
+  const earlier = followCluster(after.cluster!, edited, base)
   const before = listSimulatedClusters(base)
-    .filter(cluster => (hasKnownNodes(cluster) ? cluster.name === after.cluster!.name : !hasKnownNodes(after.cluster!)))
+    .filter(cluster => (hasKnownNodes(cluster) ? cluster.name === earlier?.name : !hasKnownNodes(after.cluster!)))
     .flatMap(({ keyspaces }) => keyspaces)
     .find(({ name, nameSpan }) => name === after.name && nameSpan.file.path === after.nameSpan.file.path)
   const [old, current] = [before && getRingReplication(before), getRingReplication(after)]

@@ -3,9 +3,8 @@
  * possible. Otherwise it is applied in memory, and becomes an edit that the operator has to make.
  */
 
-import { keepBest } from '../collections/lists.ts'
+import { followCluster } from '../changes/match-clusters.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
-import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
 import { getPrimaryPath } from '../model/node/draft-version.ts'
 import { isOlderVersion } from '../rules/shared/upgrade-requirements.ts'
 import { computeLineEdits } from '../source/line-diff.ts'
@@ -42,7 +41,7 @@ export function applyStepEdit(
   let snapshot = files.length === 0 ? before.snapshot : followUpgrades(before, before.snapshot.withTexts(written))
   const problem = `the files would no longer describe cluster ${before.cluster.name}.`
   if (!before.overrides || (unwritten.size === 0 && versions.size === 0)) {
-    const cluster = findSameCluster(before, snapshot)
+    const cluster = followCluster(before.cluster, before.snapshot, snapshot)
     return cluster ? ok({ files, pendingEdits: [], after: { ...before, snapshot, cluster } }) : err(problem)
   }
   const upgraded = renderWithVersions(snapshot, versions)
@@ -50,7 +49,7 @@ export function applyStepEdit(
   const others = overrideOtherFiles(before, unwritten, new Set(references.keys()))
   const overrides = { nodes, schemas: others.schemas }
   snapshot = applyOverrides(snapshot.withTexts(others.standalone), overrides)
-  const cluster = findSameCluster(before, snapshot)
+  const cluster = followCluster(before.cluster, before.snapshot, snapshot)
   if (!cluster) return err(problem)
   const additions = cluster.nodes.flatMap((node): readonly PendingEdit[] => {
     const reference = references.get(node.deployed?.name ?? '')
@@ -136,13 +135,4 @@ function listFileChanges(snapshot: Snapshot, contents: FileTextByPath): readonly
     if (file?.text === text) return []
     return [{ path, before: file, text, edits: file && text !== undefined ? computeLineEdits(file, text) : [] }]
   })
-}
-
-function findSameCluster({ cluster }: PlanClusterState, { clusters }: Snapshot): Cluster | undefined {
-  // A cluster without nodes may be named after the script that sets its replication, which a step changes.
-  const sharesScripts = (other: Cluster): boolean =>
-    !hasKnownNodes(other) &&
-    cluster.schemas.every(script => other.schemas.some(({ file }) => file.path === script.file.path))
-  const candidates = hasKnownNodes(cluster) ? clusters : keepBest(clusters, sharesScripts)
-  return clusters.find(({ name }) => name === cluster.name) ?? (candidates.length === 1 ? candidates[0] : undefined)
 }

@@ -1,5 +1,6 @@
 /** Generates the plan of a procedure that the user has named, for the cluster that its request is about. */
 
+import { followCluster } from '../changes/match-clusters.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { Surface } from '../format/text.ts'
 import { createUnknownNameError } from '../help/unknown-name.ts'
@@ -25,7 +26,7 @@ export function findNamedRequest(name: string, options: PlanOptions): Result<Nam
   return request.ok ? ok({ procedure, request: request.value }) : request
 }
 
-export function selectPlanCluster(
+function selectPlanCluster(
   { procedure, request }: NamedPlanRequest,
   snapshot: Snapshot,
   name: string | undefined,
@@ -44,6 +45,21 @@ export function selectPlanCluster(
   return others.length > 0
     ? err(`The files describe several clusters. Choose one with --cluster: ${names}`)
     : ok(cluster)
+}
+
+/** Selects the cluster in one state, although `name` may be that which it has in the `other`. */
+export function followPlanCluster(
+  named: NamedPlanRequest,
+  snapshot: Snapshot,
+  other: Snapshot,
+  name: string | undefined,
+): Result<Cluster> {
+  const selected = selectPlanCluster(named, snapshot, name)
+  if (selected.ok || name === undefined) return selected
+
+  const renamed = selectPlanCluster(named, other, name)
+  const cluster = renamed.ok ? followCluster(renamed.value, other, snapshot) : undefined
+  return cluster ? ok(cluster) : selected
 }
 
 export function generateNamedPlan(

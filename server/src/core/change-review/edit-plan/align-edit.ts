@@ -3,6 +3,7 @@
  * plan: then it would hide the steps that have begun, and with them a repair that may not have run.
  */
 
+import { followCluster } from '../../changes/match-clusters.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { findRecoveryStep, type Plan } from '../../plans/plan.ts'
 import { copyLineEnds, copySavedOutput } from '../../workspace/align-revisions.ts'
@@ -38,7 +39,7 @@ function showsStepOf(plan: Plan, edited: Snapshot): boolean {
   const deadNodes = findRecoveryStep(plan)?.deadNodes ?? []
 
   return plan.steps.some(({ after }) => {
-    const cluster = copySavedOutput(edited, after.snapshot).clusters.find(({ name }) => name === plan.cluster)
+    const cluster = followCluster(after.cluster, after.snapshot, copySavedOutput(edited, after.snapshot))
     const isSettled = cluster?.nodes.every(
       ({ name, observed }) => observed?.state !== 'down' || deadNodes.includes(name),
     )

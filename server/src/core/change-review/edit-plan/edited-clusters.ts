@@ -23,13 +23,13 @@ export function listEditedClusters(all: readonly Part[], name: string | undefine
       [cluster!.before, cluster!.after].some(side => isClusterCalled(side, name)),
     )
     return named
-      ? ok([selectChanges(all, named.cluster!.before.name)])
+      ? ok([selectChanges(all, named.cluster!.before)])
       : err(`The base has no cluster ${name}, so no running cluster is changed.`)
   }
 
   const edited = clusters.length === 1 ? clusters : clusters.filter(hasEffect)
   const others = all.filter(part => !part.cluster)
-  if (edited.length === 1) return ok([selectChanges(all, edited[0]!.cluster!.before.name)])
+  if (edited.length === 1) return ok([selectChanges(all, edited[0]!.cluster!.before)])
   if (edited.length === 0) return ok([{ cluster: undefined, changes: all.flatMap(({ changes }) => changes) }])
   return ok([...edited, ...others.filter(hasEffect)])
 }

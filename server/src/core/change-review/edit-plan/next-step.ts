@@ -4,7 +4,7 @@ import { err, ok, type Result } from '../../control-flow/result.ts'
 import { applyStepEdit } from '../../plans/apply-step-edit.ts'
 import { addAssumedNodes } from '../../plans/assumed-nodes.ts'
 import { enableOverrides } from '../../plans/deployed/adapt-plan.ts'
-import { type NamedPlanRequest, selectPlanCluster } from '../../plans/named-plan.ts'
+import { followPlanCluster, type NamedPlanRequest } from '../../plans/named-plan.ts'
 import { hasEdits, isSimulated, isStepMade, type PlannedFileChange, type PrintablePlan } from '../../plans/plan.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
@@ -36,7 +36,7 @@ export function draftNextStep(
   if (step.files.some(({ text }) => text === undefined)) return byHand('deletes files')
   const outline = named.procedure.plan(named.request, plan.start)
   const edit = outline.ok ? outline.value.steps.find(({ title }) => title === step.title)?.edit : undefined
-  const current = selectPlanCluster(named, snapshot, cluster)
+  const current = followPlanCluster(named, snapshot, plan.start.snapshot, cluster)
   if (!edit || !current.ok || step.pendingEdits.length > 0 || step.manualEdits?.length)
     return byHand('edits what Foretell cannot write')
 

@@ -1,5 +1,6 @@
 /** Keeps a named procedure from starting at an edit that no cluster has seen, as a plan from RF 5 to 3 after a typo. */
 
+import { followCluster } from '../../changes/match-clusters.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import type { Plan } from '../../plans/plan.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -10,7 +11,8 @@ import type { Revision } from './resume-plan.ts'
 
 /** `plan` starts at the `edited` files. Says why not to follow it, if it takes back or continues their edit. */
 export function describeUndeployedStart(plan: Plan, base: Revision, edited: Snapshot): string | undefined {
-  const edit = createEdit(alignBase(base.snapshot, edited), edited, plan.cluster)
+  const aligned = alignBase(base.snapshot, edited)
+  const edit = createEdit(aligned, edited, followCluster(plan.start.cluster, plan.start.snapshot, aligned))
   const end = plan.steps.at(-1)?.after.snapshot
   const typed = edit.differences.filter(({ change }) => change.action.kind !== 'none')
   if (!end || typed.length === 0) return undefined

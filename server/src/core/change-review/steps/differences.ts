@@ -14,9 +14,11 @@ import {
   type ModelComparison,
 } from '../../changes/comparison.ts'
 import { type ClusterChanges, listChangesByCluster } from '../../changes/list-changes.ts'
+import { followCluster } from '../../changes/match-clusters.ts'
 import { isMeshChange, type MeshChange } from '../../changes/mesh-changes.ts'
 import type { TunnelEdit } from '../../changes/tunnel-edits.ts'
 import { unique } from '../../collections/lists.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { isNameBeingAdded } from '../../model/cluster/marked-new.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -67,29 +69,30 @@ export const compareStates: (from: Snapshot, to: Snapshot) => ModelComparison = 
   (from, to) => [from, to],
 )
 
-/** Selects the changes of the cluster of this name, which an edit may rename, and those that belong to none. */
+/** Selects the changes of a cluster of the earlier state, and those that belong to none. */
 export function selectChanges<Change extends RevisionChange>(
   all: readonly ClusterChanges<Change>[],
-  name: string,
+  earlier: Cluster | undefined,
 ): ClusterChanges<Change> {
-  const ofClusters = all.filter(({ cluster }) => cluster)
-  const named = ofClusters.find(({ cluster }) => cluster!.before.name === name || cluster!.after.name === name)
-  const own = named ?? (ofClusters.length === 1 ? ofClusters[0] : undefined)
+  const own = earlier && all.find(({ cluster }) => cluster?.before.name === earlier.name)
   return { cluster: own?.cluster, changes: all.flatMap(part => (part === own || !part.cluster ? part.changes : [])) }
 }
 
-export function createEdit(base: Snapshot, edited: Snapshot, name: string): Edit {
+export function createEdit(base: Snapshot, edited: Snapshot, inBase: Cluster | undefined): Edit {
   const comparison = compareStates(base, edited)
-  const { cluster, changes } = selectChanges(listChangesByCluster(comparison), name)
+  const { cluster, changes } = selectChanges(listChangesByCluster(comparison), inBase)
   const differences = splitChanges({ cluster, changes: addActions(changes, comparison) })
   return { base, edited, comparison, cluster, differences }
 }
 
 /** Lists the differences between two states of the cluster of an edit. */
-export function listDifferences(from: Snapshot, to: Snapshot, { cluster }: Edit): readonly Difference[] {
+export function listDifferences(from: Snapshot, to: Snapshot, { base, cluster }: Edit): readonly Difference[] {
   if (from === to || !cluster) return []
   const formerNames = new Map(cluster.nodes.map(({ before, after }) => [after.name as string, before.name as string]))
-  const changes = selectChanges(listChangesByCluster(compareStates(from, to)), cluster.before.name)
+  const changes = selectChanges(
+    listChangesByCluster(compareStates(from, to)),
+    followCluster(cluster.before, base, from),
+  )
   return splitChanges(changes, name => formerNames.get(name) ?? name)
 }
 

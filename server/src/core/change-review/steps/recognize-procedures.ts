@@ -112,7 +112,7 @@ function* matchProcedure(
   if (!applied) return undefined
 
   const outline = result.value
-  const match = yield* matchSteps(start.snapshot, applied, createEdit(before, after, change.before.name))
+  const match = yield* matchSteps(start.snapshot, applied, createEdit(before, after, change.before))
   // Seed lists that name the new nodes from the start take nothing away that the steps before them need.
   const isDone = listReachedSteps(match).map(
     (isReached, index) => isReached && !(outline.steps[index]!.purpose === 'seeds' && change.added.length > 0),

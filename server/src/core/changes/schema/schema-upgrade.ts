@@ -22,6 +22,7 @@ import type { SchemaAttribute } from '../../syntax/cql/schema-operations.ts'
 import type { CqlTableStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { validateTableStatement } from '../../validation/cql/validate-table.ts'
 import type { BeforeAfter } from '../match-by-keys.ts'
+import { followCluster } from '../match-clusters.ts'
 import type { ModelRevision } from '../model-revision.ts'
 import { findConfiguredVersionSpan, getVersionSpan, listVersionChanges } from '../version-changes.ts'
 import { isSameObject } from './running-schema.ts'
@@ -112,15 +113,14 @@ export function reviewScriptUpgrades(
     // Beside a cluster, a script that it does not run says nothing about its schema.
     if (name === undefined && context.before.clusters.length > 0) return []
     const { path } = before[0]!.file
-    const [oldCluster, cluster] = [context.before, context.after].map(({ clusters }) =>
-      clusters.find(other => other.name === name),
-    )
+    const oldCluster = findOwner(context.before, before[0]!)
+    const cluster = oldCluster && followCluster(oldCluster, context.before, context.after)
     const oldVersion = oldCluster?.version ?? context.before.getFallbackVersion(path)
     const newVersion = cluster?.version ?? context.after.getFallbackVersion(path)
     if (!oldVersion.stated || !newVersion.stated || !isSeriesBefore(oldVersion.series, newVersion.series)) return []
 
     const range = { from: oldVersion.series, to: newVersion.series }
-    const after = newScripts.get(name) ?? []
+    const after = newScripts.get(cluster?.name ?? name) ?? []
     const node = cluster?.templates[0] ?? cluster?.nodes[0]
     const span = node
       ? getVersionSpan(cluster!, node)

@@ -3,6 +3,7 @@
  * requests are checked against what the deployment allows, and their steps get its commands.
  */
 
+import { followCluster } from '../../changes/match-clusters.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -20,7 +21,7 @@ import { adaptStepToPlatform } from './platform-steps.ts'
 export function enableOverrides(state: PlanClusterState): PlanClusterState {
   if (state.overrides || !state.cluster.nodes.some(({ deployed }) => deployed)) return state
   const snapshot = applyOverrides(state.snapshot, noOverrides)
-  const cluster = snapshot.clusters.find(({ name }) => name === state.cluster.name)
+  const cluster = followCluster(state.cluster, state.snapshot, snapshot)
   return cluster ? { ...state, snapshot, cluster, overrides: noOverrides } : state
 }
 
