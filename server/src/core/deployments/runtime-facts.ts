@@ -140,8 +140,11 @@ export interface MountedVolume {
   readonly kind: 'volume' | 'host-path' | 'claim' | 'ephemeral' | 'other'
   /** The name of the volume or claim, or the path on the host. For an ephemeral volume, its type. */
   readonly name: string
-  /** Compose prefixes `name` with the project name, which the files do not state. */
-  readonly hasUnknownPrefix?: boolean
+  /**
+   * The name of a Compose project that states none, which Compose puts before `name`. It is that of the project's
+   * folder, or empty at the root, where it depends on the checkout.
+   */
+  readonly defaultProject?: string
   /** The size that a claim template requests. */
   readonly claimedBytes?: number | undefined
   /** The folder within the volume that is mounted. */

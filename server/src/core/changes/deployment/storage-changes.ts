@@ -95,10 +95,15 @@ function isSameStorage(a: StorageLocation, b: StorageLocation): boolean {
   if (left.kind !== right.kind) return false
   if (left.kind === 'host-path') return joinPath(left.name, a.path) === joinPath(right.name, b.path)
   if (a.path !== b.path) return false
-  if (left.hasUnknownPrefix === right.hasUnknownPrefix) return left.name === right.name
-  // Giving a volume its full name, such as `shop_data`, is the way to keep it.
-  const [short, full] = left.hasUnknownPrefix ? [left, right] : [right, left]
-  return full.name.endsWith(`_${short.name}`)
+  if (left.defaultProject !== undefined && right.defaultProject !== undefined)
+    return left.defaultProject === right.defaultProject && left.name === right.name
+  return left.defaultProject === undefined ? mayBeCalled(right, left.name) : mayBeCalled(left, right.name)
+}
+
+/** Stating the project, or a full name such as `shop_data`, is the way to keep a volume. */
+function mayBeCalled({ name, defaultProject }: MountedVolume, fullName: string): boolean {
+  if (defaultProject === undefined) return name === fullName
+  return defaultProject === '' ? fullName.endsWith(`_${name}`) : fullName === `${defaultProject}_${name}`
 }
 
 /** Finds the first directory whose storage differs. The data directories come before the commit log. */
@@ -133,6 +138,7 @@ function locateEdit(node: Node, before: StorageLocation, after: StorageLocation)
   if (edited) return { span: edited, side: 'after' }
   const [removed] = listEditedSpans(volume, old!)
   if (removed) return { span: removed, side: 'before' }
+  if (old!.defaultProject !== volume.defaultProject) return { span: volume.spans[0], side: 'after' }
   return {
     span: before.directory === after.directory && statefulSet ? statefulSet.name.span : image.span,
     side: 'after',
@@ -145,6 +151,17 @@ export function describeStorage({ volume }: StorageLocation): string {
   if (volume.kind === 'ephemeral') return volume.name
   const noun = { volume: 'volume', 'host-path': 'host directory', claim: 'claim', other: 'volume' }[volume.kind]
   return `${noun} ${code(volume.name)}`
+}
+
+/** Describes both sides of a change. If their Compose projects differ, the names of the volumes alone may be equal. */
+export function describeStorageChange({ before, after }: BeforeAfter<StorageLocation>): readonly [string, string] {
+  const describe = (location: StorageLocation, { volume: other }: StorageLocation): string => {
+    const project = location.volume?.defaultProject
+    if (project === undefined || other?.kind !== 'volume' || project === other.defaultProject)
+      return describeStorage(location)
+    return `${describeStorage(location)} of ${project === '' ? 'the project at the root' : `project ${code(project)}`}`
+  }
+  return [describe(before, after), describe(after, before)]
 }
 
 /** Lists the edited fields that the API server does not allow to change in an existing StatefulSet. */

@@ -1,7 +1,7 @@
 /** Reads which storage a Compose service mounts where, so that two revisions can be checked for the same storage. */
 
 import { findMappedSpan, type MappedText } from '../../source/mapped-text.ts'
-import { joinPath } from '../../source/source-file.ts'
+import { baseName, joinPath } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { MountedVolume } from '../runtime-facts.ts'
@@ -82,11 +82,20 @@ function resolveVolume(mount: VolumeMount, files: readonly ComposeFile[]): Mount
     const name = fixedName?.text ?? source
     return { ...base, kind: 'volume', name, spans: [...spans, ...listSpan(fixedName ?? external)] }
   }
-  const project = files[0]?.environment.get('COMPOSE_PROJECT_NAME') ?? readTopLevelField(files, ['name'])
-  return project
+
+  // Included files come first, and belong to the project of the file that includes them.
+  const { environment, folder } = files.at(-1)!
+  const project = environment.get('COMPOSE_PROJECT_NAME')
+  return project?.text
     ? { ...base, kind: 'volume', name: `${project.text}_${source}`, spans: [...spans, ...listSpan(project)] }
-    : { ...base, kind: 'volume', name: source, hasUnknownPrefix: true }
+    : { ...base, kind: 'volume', name: source, defaultProject: toProjectName(folder) }
 }
+
+const toProjectName = (folder: string): string =>
+  baseName(folder)
+    .toLowerCase()
+    .replace(/[^\w-]/g, '')
+    .replace(/^[_-]+/, '')
 
 /** Reads a scalar outside `services`. The last file that sets it wins. */
 function readTopLevelField(files: readonly ComposeFile[], path: readonly string[]): MappedText | undefined {

@@ -202,7 +202,7 @@ function mayStartWithData({ deployed }: Node): boolean {
   if (!container || container.mayHaveMoreVolumes) return true
   return (
     (initFolder?.isIgnored === false && initFolder.mounts.some(({ content }) => content === 'unknown')) ||
-    container.volumes.some(({ kind, hasUnknownPrefix }) => kind === 'volume' && !hasUnknownPrefix)
+    container.volumes.some(({ kind, defaultProject }) => kind === 'volume' && defaultProject === undefined)
   )
 }
 

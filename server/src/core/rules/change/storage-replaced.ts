@@ -1,12 +1,13 @@
 import {
-  describeStorage,
+  describeStorageChange,
   findStorageChange,
   isPersistent,
   listStatefulSetRejections,
   type StorageChange,
+  type StorageLocation,
 } from '../../changes/deployment/storage-changes.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
-import { bulletList, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -23,7 +24,7 @@ export default defineRule({
     bulletList(
       'A volume is added, replaced or removed.',
       'The mount path of a volume changes.',
-      'The Compose project or the StatefulSet is renamed.',
+      'The Compose project or the StatefulSet is renamed. A project without `name` is named after its folder.',
     ),
     'The finding is an error if a node in a multi-node cluster loses data files that were on a persistent volume. ' +
       'All other cases are warnings.',
@@ -106,7 +107,7 @@ services:
 })
 
 function describeChange(pair: BeforeAfter<Node>, { setting, before, after }: StorageChange): ViolationText {
-  const [oldStorage, newStorage] = [describeStorage(before), describeStorage(after)]
+  const [oldStorage, newStorage] = describeStorageChange({ before, after })
   const contents = setting === 'data_file_directories' ? 'data' : 'commit log'
   const unit = pair.after.deployment?.kind === 'compose' ? 'container' : 'pod'
   const isRejected = listStatefulSetRejections(pair).some(({ key }) => key.startsWith('volumeClaimTemplates'))
@@ -125,6 +126,15 @@ function describeChange(pair: BeforeAfter<Node>, { setting, before, after }: Sto
       isRejected && 'Kubernetes will reject this edit of the StatefulSet. Do not recreate the StatefulSet to force it.',
       isPersistent(before) && isPersistent(after) && `To move the files, work on one node at a time: ${moveFiles}.`,
     ),
-    help: isPersistent(before) ? 'Revert this edit to keep the old volume' : helpWithoutOldVolume,
+    help: isPersistent(before) ? adviseOnOldVolume({ before, after }) : helpWithoutOldVolume,
   }
+}
+
+function adviseOnOldVolume({ before: { volume: old }, after: { volume } }: BeforeAfter<StorageLocation>): string {
+  const project = old!.defaultProject
+  const isMoved = volume?.name === old!.name && volume.defaultProject !== undefined && volume.defaultProject !== project
+  if (project === undefined || !isMoved) return 'Revert this edit to keep the old volume'
+
+  const name = project === '' ? 'the name that `docker compose ls` shows' : code(project)
+  return `The new folder renames the Compose project. To keep its volumes, set the top-level \`name\` to ${name}`
 }
