@@ -1,5 +1,5 @@
 /** Identifies Cassandra images by name: which entrypoint an image has, and which version its tag implies. */
-import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
+import { isSince, parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { Located } from '../../source/span.ts'
 import type { Container } from './container.ts'
@@ -29,6 +29,13 @@ export function identifyCassandraImage(image: Located<string>): CassandraImage |
   if (parseCassandraVersion(version)) return { entryPoint, version: located }
   // The tag of a custom image may be its own version number.
   return entryPoint === 'other' ? { entryPoint } : { entryPoint, version: located, tagProblem: 'unsupported' }
+}
+
+/** Returns the Java that an image is known to have. Older official tags have been built with several. */
+export function findImageJava(image: Located<string> | undefined): number | undefined {
+  if (!image || !officialImagePattern.test(stripTag(image.value))) return undefined
+  const series = parseCassandraVersion(identifyCassandraImage(image)?.version?.value ?? '')?.series
+  return series && isSince(series, '6.0') ? 21 : undefined
 }
 
 /** Identifies the image of a container. A copy of Bitnami's image can have any name, but is started in its own way. */

@@ -55,8 +55,10 @@ export const getResolvedSeedMap: (cluster: Cluster) => SeedMap = memoize(cluster
     const seedList: ResolvedSeed[] = []
     for (const entry of seeds) {
       const namedNodes = entry.value.address === undefined ? resolveHostName(node, entry.value.host) : undefined
-      if (namedNodes?.length) for (const target of namedNodes) seedList.push({ entry, target })
-      else seedList.push({ entry, target: resolveTarget(node, entry) })
+      const targets = namedNodes?.length ? namedNodes : [resolveTarget(node, entry)]
+      if (targets.every(target => typeof target !== 'string' && isOtherInstance(node, entry, target)))
+        seedList.push({ entry, target: entry.value.address === undefined ? 'name' : 'stranger' })
+      else for (const target of targets) seedList.push({ entry, target })
     }
     // A grown array has spare room, and these are kept for every node.
     return seedList.slice()
@@ -96,6 +98,19 @@ export const getResolvedSeedMap: (cluster: Cluster) => SeedMap = memoize(cluster
 
   return { editableLists, allLists, isComplete }
 })
+
+/** Since 4.0, several nodes may share an address. One wrong port is a slip, but several ports are several nodes. */
+function isOtherInstance(node: Node, entry: Located<SeedEntry>, { storagePort }: Node): boolean {
+  const getPort = ({ value }: Located<SeedEntry>) => value.port ?? knownValue(node.storagePort)
+  return (
+    getPort(entry) !== (knownValue(storagePort) ?? getPort(entry)) &&
+    listOtherEntries(node, entry).some(other => getPort(other) !== getPort(entry))
+  )
+}
+
+/** Lists the other seeds of a node that have the host of an entry. */
+export const listOtherEntries = ({ seeds }: Node, entry: Located<SeedEntry>): readonly Located<SeedEntry>[] =>
+  (knownValue(seeds) ?? []).filter(other => other !== entry && other.value.host === entry.value.host)
 
 /** Lists the hosts that some seed list has for a node, the most frequent first. */
 const listUsualSeeds = memoize((cluster: Cluster): readonly string[] => {

@@ -8,7 +8,7 @@ import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import type { WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
 import { isShareableSubnet } from './mesh-interfaces.ts'
-import { findEndpointHost } from './mesh-queries.ts'
+import { findEndpointHost, getPeerName } from './mesh-queries.ts'
 import { enablesForwarding } from './mesh-routes.ts'
 
 /** An entry of AllowedIPs. */
@@ -48,7 +48,7 @@ const indexClaimants = memoize(({ peers }: MeshInterface): ReadonlyMap<string | 
 
 /** Returns what the sections for one host without files have in common. */
 export const identifyExternalPeer = (peer: MeshPeer): string | undefined =>
-  knownValue(peer.section.publicKey) ?? findEndpointHost(peer) ?? peer.section.name
+  knownValue(peer.section.publicKey) ?? findEndpointHost(peer) ?? getPeerName(peer)
 
 const mapUnresolvedPeers = memoize((mesh: Mesh): ReadonlyMap<MeshPeer, MeshHost> => {
   const hosts = new Map(mesh.misdirectedPeers.map(({ peer, intended }) => [peer, intended.host]))

@@ -15,6 +15,7 @@ import {
   toIpPrefix,
 } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
+import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { InterfaceAddress, Mesh, MeshInterface, MeshPeer } from './mesh.ts'
 import { isShareableSubnet } from './mesh-interfaces.ts'
 import { findPeerForAddress } from './mesh-routes.ts'
@@ -195,6 +196,10 @@ export function findEndpointHost(peer: MeshPeer): string | undefined {
   const { endpoint } = peer
   return endpoint && (endpoint.address ? formatIpAddress(endpoint.address) : endpoint.host.toLowerCase())
 }
+
+/** Returns the name in the comment of a section, unless a template has yet to fill it in. */
+export const getPeerName = ({ section: { name } }: MeshPeer): string | undefined =>
+  name === undefined || containsPlaceholder(name) ? undefined : name
 
 /** Returns the likely endpoint of an interface: the host that most of its peers use, with its own ListenPort. */
 export function findLikelyEndpoint(mesh: Mesh, iface: MeshInterface): string | undefined {

@@ -16,7 +16,7 @@ import type { Span } from '../../source/span.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { assessTunnel, type TunnelState } from './handshakes.ts'
 import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
-import { findEndpointHost, formatEndpoint, isLinkLocal } from './mesh-queries.ts'
+import { findEndpointHost, formatEndpoint, getPeerName, isHostPrefix, isLinkLocal } from './mesh-queries.ts'
 import { hasAssumedKeys, hasOnlyBlankedKeys, isInterfaceRejected } from './node-faults.ts'
 
 export interface StandaloneMesh {
@@ -203,11 +203,14 @@ export function buildStandaloneMesh(name: string, group: readonly Mesh[]): Stand
 /** Returns a text that is equal for the sections that refer to the same host without files. */
 function identifyPeer(peer: MeshPeer): string {
   const { section, prefixes, iface } = peer
-  const addresses = [findEndpointHost(peer) ?? [], prefixes.map(({ prefix }) => formatIpPrefix(prefix))].flat()
+  const endpoint = findEndpointHost(peer)
+  const addresses = [endpoint ?? [], prefixes.map(({ prefix }) => formatIpPrefix(prefix))].flat()
+  // Sections for different hosts may allow the same network.
+  const hasAddress = endpoint !== undefined || prefixes.some(({ prefix }) => isHostPrefix(prefix))
   return (
     knownValue(section.publicKey) ??
-    section.name ??
-    (addresses.join() || `${iface.file.file.path} ${section.header.start}`)
+    getPeerName(peer) ??
+    (hasAddress ? addresses.join() : `${iface.file.file.path} ${section.header.start}`)
   )
 }
 

@@ -5,6 +5,7 @@
 
 import { memoizeByKey } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
+import { findImageJava } from '../../deployments/image/image-name.ts'
 import { matchConfigGlobPattern, matchesAnyPathPattern, parsePathPattern } from '../../project-config/path-pattern.ts'
 import type { NodeConfig, ProjectConfig } from '../../project-config/project-config.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
@@ -136,7 +137,7 @@ const withJava = memoizeByKey(
   (nodeConfig: NodeConfig, java: string): NodeConfig => ({ java: Number(java), ...nodeConfig }),
 )
 
-/** Adds the data that is resolved once every node has its files: token files and the project-wide Java version. */
+/** Adds the data that is resolved once every node has its files: token files and the Java version. */
 export function completeDrafts(
   drafts: readonly NodeDraft[],
   { files, config }: Pick<GatherContext, 'files' | 'config'>,
@@ -145,7 +146,8 @@ export function completeDrafts(
   for (const draft of drafts) {
     const { tokens } = draft.config
     if (tokens !== undefined) draft.tokenFile = byPath.get(resolveRingTokenFilePath(config, tokens))
-    if (config.java !== undefined) draft.config = withJava(draft.config, `${config.java}`)
+    const java = config.java ?? findImageJava(draft.deployed?.container?.image)
+    if (java !== undefined) draft.config = withJava(draft.config, `${java}`)
   }
 }
 

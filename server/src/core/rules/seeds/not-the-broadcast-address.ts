@@ -91,7 +91,7 @@ seed_provider:
         fixes: () => [
           {
             title: `Change the seed entry to ${firstReplacement}`,
-            safe: true,
+            safe: !cluster.nodes.some(node => listsBoth(node, address, replacement)),
             edits: entries.map(({ span, value }) => replaceSpan(span, formatSeedEntry(replacement, value.port))),
           },
         ],
@@ -157,3 +157,6 @@ function* checkMultiRegionSeeds(cluster: Cluster): Generator<Violation> {
       }
   }
 }
+
+const listsBoth = ({ seeds }: Node, ...addresses: readonly string[]): boolean =>
+  addresses.every(address => knownValue(seeds)?.some(({ value }) => value.address === address))

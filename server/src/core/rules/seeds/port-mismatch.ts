@@ -4,7 +4,12 @@ import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { type Text, text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { formatSeedEntry, getResolvedSeedMap, type ResolvedSeed } from '../../model/cluster/seed-map.ts'
+import {
+  formatSeedEntry,
+  getResolvedSeedMap,
+  listOtherEntries,
+  type ResolvedSeed,
+} from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
@@ -26,6 +31,7 @@ export default defineRule({
   title: 'seed entry with the wrong port',
   description: joinSentences(
     'Reports a seed entry whose port differs from the storage_port of the seed node.',
+    'Several ports of one host in a list are taken for several nodes.',
     'If the files of the seed are not known, it warns about the client port, 9042.',
     'In Cassandra 3.x, the rule reports every seed entry that has a port.',
   ),
@@ -105,7 +111,13 @@ function checkUnsupportedPort(node: Node, { entry }: ResolvedSeed): Violation | 
     entities: [nodeSettingEntity(node, 'seed_provider')],
     relatedEntities: [node, nodeSettingEntity(node, 'seed_provider.parameters.seeds')],
     cause: `unsupported port ${hasNoSeed}`,
-    fixes: () => [{ title: msg`Change the seed entry to ${host}`, safe: true, edits: [replaceSpan(entry.span, host)] }],
+    fixes: () => [
+      {
+        title: msg`Change the seed entry to ${host}`,
+        safe: listOtherEntries(node, entry).length === 0,
+        edits: [replaceSpan(entry.span, host)],
+      },
+    ],
   }
 }
 
@@ -180,7 +192,7 @@ function checkPortMismatch(cluster: Cluster, node: Node, { entry, target }: Reso
         : []),
       {
         title: msg`Change the seed entry to ${replacement}`,
-        safe: seedPort === findAgreedPort(cluster),
+        safe: seedPort === findAgreedPort(cluster) && listOtherEntries(node, entry).length === 0,
         edits: [replaceSpan(entry.span, replacement)],
       },
     ],

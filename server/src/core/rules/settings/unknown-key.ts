@@ -119,9 +119,7 @@ concurent_reads: 64
 })
 
 function mayBeNewSetting({ version }: Node, { path }: SettingLoadError, { names }: SettingNameSuggestions): boolean {
-  return (
-    isNewerThanCatalog(version) && names.length === 0 && !findOtherProductBySetting(path) && !findNamedProtection(path)
-  )
+  return isNewerThanCatalog(version) && names.length === 0 && !findOtherProductBySetting(path)
 }
 
 function reportPossiblyNewSetting(node: Node, { span, path }: SettingLoadError): Violation {

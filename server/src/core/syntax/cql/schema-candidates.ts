@@ -10,6 +10,12 @@ export function isSqlOrText(path: string): boolean {
   return extension === '.sql' || extension === '.txt'
 }
 
+/** The statements in their prose are examples, as in Cassandra's own NEWS.txt. */
+export const isReleaseNotes = (path: string): boolean =>
+  /^(?:news|changes|change[-_ ]?log|history|releases?(?:[-_ ]?notes)?|upgrading|what[-_]?s[-_]?new)(?:[-_. ]v?\d[\w.-]{0,20})?\.txt$/i.test(
+    baseName(path),
+  )
+
 export function hasSchemaCandidateExtension(path: string): boolean {
   return isSqlOrText(path) || detectProgrammingLanguage(path) !== undefined
 }

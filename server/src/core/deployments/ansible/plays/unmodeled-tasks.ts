@@ -17,8 +17,8 @@ function listTexts(value: JinjaValue): readonly JinjaValue[] {
 /** Arguments that name files which the module only reads or tests. */
 const readOnlyArguments = ['creates', 'removes', 'chdir', 'src', 'url']
 
-/** Lists the arguments of a task that may name a file of a node. */
-export const listSuspectArguments = memoize(({ module, args }: AnsibleTask): readonly JinjaValue[] => {
+/** Lists the arguments of a task that may name a file of a node, each as its words. Only `argv` has several. */
+export const listSuspectArguments = memoize(({ module, args }: AnsibleTask): readonly (readonly JinjaValue[])[] => {
   const state = args.get('state')
   const keepsContent = module === 'file' && !(state?.kind === 'text' && ['absent', 'link', 'hard'].includes(state.text))
   if (inertModules.has(module) || keepsContent) return []
@@ -29,22 +29,30 @@ export const listSuspectArguments = memoize(({ module, args }: AnsibleTask): rea
       ? ['', 'cmd', 'argv'].includes(name)
       : !readOnlyArguments.includes(name) && (name !== '' || args.size === 1)
   return [...args]
-    .flatMap(([name, value]) => (isRelevant(name) ? listTexts(value) : []))
-    .filter(value => value.kind !== 'text' || listChangedFiles(value.text).length > 0)
+    .filter(([name]) => isRelevant(name))
+    .flatMap(([name, value]) =>
+      isCommand && name === 'argv' ? [listTexts(value)] : listTexts(value).map(text => [text]),
+    )
+    .filter(words => words.some(({ kind }) => kind !== 'text') || listChangedFiles(joinTexts(words)).length > 0)
 })
+
+const joinTexts = (words: readonly JinjaValue[]): string =>
+  words.map(word => ('text' in word ? word.text.trim() : '')).join(' ')
 
 /** Checks for `state: absent`, or a command that only runs `rm`. */
 export function deletesFiles({ module, args }: AnsibleTask): boolean {
-  const getText = (value: JinjaValue | undefined) => (value && 'text' in value ? value.text.trim() : '')
+  const getText = (value: JinjaValue | undefined) => (value ? joinTexts(listTexts(value)) : '')
   if (module === 'file') return getText(args.get('state')) === 'absent'
-  const command = getText(args.get('') ?? args.get('cmd'))
+  const command = getText(args.get('') ?? args.get('cmd') ?? args.get('argv'))
   return (
     ['shell', 'command'].includes(module) && /^(?:sudo )?(?:\/bin\/)?rm /.test(command) && !/[;&|>\n]/.test(command)
   )
 }
 
 export function findFilesChangedByTask(task: AnsibleTask, iteration: TaskIteration): readonly AnsibleDestinationFile[] {
-  return listSuspectArguments(task).flatMap(value => listChangedFiles(renderPath(value, iteration)))
+  return listSuspectArguments(task).flatMap(words =>
+    listChangedFiles(words.map(word => renderPath(word, iteration)).join(' ')),
+  )
 }
 
 function listChangedFiles(command: string): readonly AnsibleDestinationFile[] {
