@@ -31,6 +31,7 @@ import { matchWireGuardOutputs } from './observed-interfaces.ts'
 import { areInSameCluster } from './plausible-peers.ts'
 import { findPortConflicts } from './port-conflicts.ts'
 import { type PeersByInterface, resolvePeers } from './resolve-peers.ts'
+import { areSeparateTunnels } from './shared-keys.ts'
 import { findStandbys } from './standby-gateways.ts'
 
 /**
@@ -70,7 +71,7 @@ export function buildMeshes(
 
     return {
       interfaces: group,
-      hosts: groupInterfacesIntoHosts(group, arePeers),
+      hosts: groupInterfacesIntoHosts(group, arePeers, areSeparateTunnels),
       tunnels: listTunnels(group, peersByInterface),
       misdirectedPeers: findMisdirectedPeers(group, peersByInterface),
       interfacesByKey: groupBy(withKeys, ({ publicKey }) => publicKey!),

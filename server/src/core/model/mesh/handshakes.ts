@@ -84,6 +84,8 @@ const getTunnelStates = memoize((mesh: Mesh) =>
     const doubtful = listDoubtfulInterfaces(mesh)
     const isInDoubt =
       isLeftoverPair(peer) ||
+      (!peer.remote && mesh.interfacesByKey.has(knownValue(peer.section.publicKey) ?? '')) ||
+      (!peer.reverse && peer.remote !== undefined && hasUndecidedSection(peer.remote, peer.iface)) ||
       keys.includes('doubtful') ||
       [peer.iface, peer.remote].some(end => end && (doubtful.has(end) || hasUnansweredKeyHook(end)))
     return state === 'works' && isInDoubt ? 'uncertain' : state
@@ -93,6 +95,9 @@ const getTunnelStates = memoize((mesh: Mesh) =>
 /** Checks for a section in which systemd-networkd finds a word instead of a key. */
 const isSkipped = (mesh: Mesh, { iface, section }: MeshPeer): boolean =>
   !!iface.file.managed && listForgottenKeys(mesh, iface).some(setting => section.settings.includes(setting))
+
+const hasUndecidedSection = ({ peers }: MeshInterface, { publicKey }: MeshInterface): boolean =>
+  publicKey !== undefined && peers.some(({ remote, section }) => !remote && knownValue(section.publicKey) === publicKey)
 
 export const allZeroKey = `${'A'.repeat(43)}=`
 
@@ -104,6 +109,8 @@ function haveMatchingKeys(peer: MeshPeer): boolean {
   if (key !== undefined && key === iface.publicKey) return false
   if (reverse) return doPresharedKeysMatch(peer, reverse) !== false
   if (!remote || remote.file.linesMayBeElsewhere) return true
+  // The section for this host may fit several interfaces that have its key.
+  if (hasUndecidedSection(remote, iface)) return true
   const isCertain = matchedBy === 'key' && iface.publicKey !== undefined
   // Without keys, the handshake fails only if every remote [Peer] section is known to refer to another interface.
   return !isCertain && !remote.peers.every(other => other.remote)

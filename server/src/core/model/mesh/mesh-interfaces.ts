@@ -4,7 +4,7 @@
  */
 
 import { memoize } from '../../cache/memoize.ts'
-import { addToGroup } from '../../collections/group-by.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import {
   getAddressWidth,
   type IpAddress,
@@ -157,37 +157,47 @@ const interfaceNamePattern = /^wg(?:\d+|[-_.].*|)$/i
 export const isInHostFolder = ({ file: { managed }, interfaceName }: MeshInterface): boolean =>
   managed ? !managed.hasNamesakes : interfaceNamePattern.test(interfaceName)
 
+type InterfaceTest = (a: MeshInterfaceDraft, b: MeshInterfaceDraft) => boolean
+
 /**
- * Groups interfaces into hosts. The interfaces of a node are one host, and so are interfaces named `wg…` in one folder.
- * Every other interface is a host of its own. If `arePeers` is true for two interfaces, they are separate hosts
- * regardless of their folder.
+ * Groups interfaces into hosts. The interfaces of a node are one host, and so are interfaces named `wg…` in one folder,
+ * unless two of them `arePeers`. Every other interface is a host of its own, unless an `etc/wireguard` folder has
+ * several with one key, which all `areSeparate`.
  */
 export function groupInterfacesIntoHosts(
   interfaces: readonly MeshInterfaceDraft[],
-  arePeers: (a: MeshInterfaceDraft, b: MeshInterfaceDraft) => boolean,
+  arePeers: InterfaceTest,
+  areSeparate: InterfaceTest,
 ): MeshHost[] {
-  const groups = new Map<unknown, MeshInterfaceDraft[]>()
-  const put = (key: unknown, iface: MeshInterfaceDraft) => addToGroup(groups, key, iface)
-  const byFolder = new Map<string, MeshInterfaceDraft[]>()
-  for (const iface of interfaces) {
-    if (iface.node) put(iface.node, iface)
-    else if (getInventoryHost(iface)) put(`host ${dirName(iface.file.file.path)}`, iface)
-    else if (isInHostFolder(iface)) addToGroup(byFolder, dirName(iface.file.file.path), iface)
-    else put(iface, iface)
+  const getFolder = ({ file }: MeshInterface): string => dirName(file.file.path)
+  const isAnyPair = (all: readonly MeshInterfaceDraft[], test: InterfaceTest): boolean =>
+    all.some((a, i) => all.some((b, j) => j > i && test(a, b)))
+  const declared = interfaces.filter(iface => iface.node ?? getInventoryHost(iface))
+  const others = interfaces.filter(iface => !declared.includes(iface))
+  const owners = new Map<MeshInterface, unknown>(
+    declared.map(iface => [iface, iface.node ?? `host ${getFolder(iface)}`]),
+  )
+
+  const inFolder = others.filter(isInHostFolder)
+  for (const [folder, siblings] of groupBy(inFolder, getFolder))
+    if (!isAnyPair(siblings, arePeers)) for (const iface of siblings) owners.set(iface, `folder ${folder}`)
+
+  const installed = others.filter(iface => iface.publicKey && /(?:^|\/)etc\/wireguard$/.test(getFolder(iface)))
+  for (const [key, twins] of groupBy(installed, iface => `${iface.publicKey} ${getFolder(iface)}`)) {
+    if (twins.length < 2 || isAnyPair(twins, (a, b) => !areSeparate(a, b))) continue
+    const owner = twins.map(iface => owners.get(iface)).find(Boolean) ?? key
+    for (const iface of twins) owners.set(iface, owner)
   }
 
-  const namedByFolder = new Set<MeshInterfaceDraft>()
-  for (const [folder, siblings] of byFolder) {
-    const areSeparateHosts = siblings.some((a, i) => siblings.some((b, j) => j > i && arePeers(a, b)))
-    for (const iface of siblings) {
-      if (!areSeparateHosts && getHostFolder(`${folder}/`) !== '') namedByFolder.add(iface)
-      put(areSeparateHosts ? iface : `folder ${folder}`, iface)
-    }
-  }
-
+  const isNamedByFolder = (iface: MeshInterfaceDraft): boolean =>
+    owners.has(iface) && !getInventoryHost(iface) && getHostFolder(iface.file.file.path) !== ''
+  const groups = groupBy(
+    [...interfaces.filter(iface => !inFolder.includes(iface)), ...inFolder],
+    iface => owners.get(iface) ?? iface,
+  )
   const namedGroups = [...groups.values()].map(group => ({
     group,
-    name: chooseHostName(group, namedByFolder.has(group[0]!)),
+    name: chooseHostName(group, isNamedByFolder(group[0]!)),
   }))
   return namedGroups.map(({ group, name }) => {
     const isDuplicate = namedGroups.filter(other => other.name === name).length > 1

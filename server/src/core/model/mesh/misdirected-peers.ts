@@ -53,6 +53,8 @@ export function findMisdirectedPeers(
       candidate =>
         candidate !== iface && candidate.publicKey !== undefined && isRelatedTo(candidate, iface, peersByInterface),
     )
+    // Several interfaces may have the right key.
+    if (intended.some(({ publicKey }) => publicKey === knownValue(peer.section.publicKey))) continue
     if (intended.length === 1 && !iface.peers.some(other => other.remote === intended[0] && other.matchedBy === 'key'))
       misdirected.push({ peer, intended: intended[0]!, reason: 'address' })
   }

@@ -20,7 +20,6 @@ import { knownValue } from '../../source/fact.ts'
 import { parseKeyPlaceholder } from '../../source/placeholder.ts'
 import type { WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Node } from '../node/node.ts'
-import { countCommonFolders } from '../node/node-layout.ts'
 import { pairLeftovers } from './leftover-peers.ts'
 import type { MeshInterface, MeshPeer } from './mesh.ts'
 import { getInterfaceHostAlias, getInventoryHost, type MeshInterfaceDraft } from './mesh-interfaces.ts'
@@ -33,6 +32,7 @@ import {
   type PeerTest,
   toAddressKey,
 } from './plausible-peers.ts'
+import { chooseKeyOwner } from './shared-keys.ts'
 
 export interface MeshPeerDraft extends MeshPeer {
   readonly iface: MeshInterfaceDraft
@@ -56,7 +56,7 @@ export function resolvePeers(
   for (const [iface, peers] of peersByInterface) {
     for (const peer of peers) {
       const key = knownValue(peer.section.publicKey)
-      const owner = key === undefined ? findKeyOwner(peer) : findNearestInterface(iface, interfacesByKey.get(key) ?? [])
+      const owner = key === undefined ? findKeyOwner(peer) : chooseKeyOwner(peer, interfacesByKey.get(key) ?? [])
       peer.remote = owner && (standbys.get(owner) ?? owner)
       peer.matchedBy = peer.remote && 'key'
     }
@@ -123,28 +123,6 @@ function createKeyOwnerLookup(
 /** Returns the network of an AllowedIPs entry, with the host bits cleared. */
 function maskHostBits(entry: WireGuardPrefix): IpPrefix {
   return entry.length === getAddressWidth(entry.family) ? entry : toIpPrefix(entry, entry.length)
-}
-
-/** Chooses among interfaces with the same key (a copied private key) the one with the longest common path. */
-function findNearestInterface(
-  iface: MeshInterfaceDraft,
-  candidates: readonly MeshInterfaceDraft[],
-): MeshInterfaceDraft | undefined {
-  if (candidates.length <= 1) return candidates[0]
-  const ranked = candidates
-    .map(candidate => ({ candidate, common: countCommonFolders(iface.file.file.path, candidate.file.file.path) }))
-    .sort((a, b) => b.common - a.common)
-  return ranked[0]!.common > ranked[1]!.common || areCopies(ranked.map(({ candidate }) => candidate))
-    ? ranked[0]!.candidate
-    : undefined
-}
-
-/** Checks whether the interfaces are copies of one node's file, which means that their addresses are equal. */
-function areCopies(interfaces: readonly MeshInterfaceDraft[]): boolean {
-  return (
-    new Set(interfaces.map(iface => iface.addresses.map(assigned => formatIpAddress(assigned.address)).join())).size ===
-    1
-  )
 }
 
 // Heuristics for interfaces whose private key is not in the files

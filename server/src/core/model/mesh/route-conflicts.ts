@@ -6,6 +6,7 @@ import type { Span } from '../../source/span.ts'
 import type { MeshHost, MeshInterface } from './mesh.ts'
 import { isShareableSubnet } from './mesh-interfaces.ts'
 import { routesAllowedIps } from './mesh-routes.ts'
+import { areSeparateTunnels } from './shared-keys.ts'
 
 interface Route {
   readonly iface: MeshInterface
@@ -71,10 +72,11 @@ function* listRoutes(iface: MeshInterface): Generator<Route> {
 
 /**
  * Checks whether two files share a private key or a remote host. Such files are alternative connections, and only one
- * is up at a time.
+ * is up at a time, unless each listens for a network of its own.
  */
 function areAlternatives(a: MeshInterface, b: MeshInterface): boolean {
-  if (a.publicKey !== undefined && a.publicKey === b.publicKey) return true
+  const areServers = [a, b].every(({ file }) => file.interface.listenPort.kind === 'known') && areSeparateTunnels(a, b)
+  if (a.publicKey !== undefined && a.publicKey === b.publicKey && !areServers) return true
   const peerKeys = new Set(a.peers.map(({ section }) => knownValue(section.publicKey)))
   return b.peers.some(({ section }) => section.publicKey.kind !== 'known' || peerKeys.has(section.publicKey.value))
 }

@@ -15,6 +15,7 @@ import {
 import { findPeerForAddress } from '../../model/mesh/mesh-routes.ts'
 import { hasNoPeers } from '../../model/mesh/missing-peers.ts'
 import { areInSameCluster } from '../../model/mesh/plausible-peers.ts'
+import { areSeparateTunnels, listsKeyOf } from '../../model/mesh/shared-keys.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { missingPathSymptoms } from '../shared/missing-path-messages.ts'
@@ -160,8 +161,11 @@ function isOneOfManyMissing(mesh: Mesh, { iface, remote }: MeshPeer): boolean {
   )
 }
 
-const hasDuplicateKey = ({ interfacesByKey }: Mesh, { publicKey }: MeshInterface) =>
-  publicKey !== undefined && (interfacesByKey.get(publicKey)?.length ?? 0) > 1
+/** One host may use its key for several tunnels. */
+const hasDuplicateKey = ({ interfacesByKey }: Mesh, iface: MeshInterface): boolean =>
+  (interfacesByKey.get(iface.publicKey ?? '') ?? []).some(
+    twin => twin !== iface && (twin.host !== iface.host || !areSeparateTunnels(twin, iface)),
+  )
 
 const describeSymptoms = (a: MeshInterface, b: MeshInterface) => (a.node && b.node ? missingPathSymptoms : undefined)
 
@@ -171,6 +175,8 @@ const areBothKeysKnown = ({ matchedBy, iface }: MeshPeer) => matchedBy === 'key'
 function isOneSided(mesh: Mesh, peer: MeshPeer): boolean {
   const { iface, remote, reverse } = peer
   if (!remote || reverse || remote === iface || !showsAllPeers(remote) || hasDuplicateKey(mesh, remote)) return false
+  // Its section may be meant for another interface with the same key.
+  if (listsKeyOf(remote, iface) && mesh.interfacesByKey.get(iface.publicKey!)!.length > 1) return false
   if (areBothKeysKnown(peer) && areAllPeerKeysKnown(remote)) return true
 
   // Unrelated examples have stand-ins for keys too, and their addresses often fit by chance.

@@ -14,7 +14,8 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   title: 'same WireGuard private key on two hosts',
-  description: 'Reports two different hosts that have the same PrivateKey.',
+  description:
+    'Reports two different hosts that have the same PrivateKey. One host may use its key on several interfaces.',
   rationale: joinSentences(
     'The two hosts keep taking the tunnel from each other.',
     'Peers identify a host by its key, so each peer sends to whichever host contacted it last.',
