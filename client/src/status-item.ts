@@ -66,13 +66,14 @@ const describeReadiness = ({ staleFiles, undeployed }: WorkspaceStatus): string 
 
 function describeServerState(state: LanguageServerState): StatusItemContent {
   if (state.kind === 'ready') {
-    const { atLeast, errors, warnings, coverage, staleFiles } = state.status
+    const { atLeast, clusters, errors, warnings, coverage, staleFiles } = state.status
     const { nodes, datacenters } = atLeast ?? state.status
     const size = countNodes(state.status)
     const skippedFiles = new Set(coverage.notAnalyzed.map(({ file }) => file)).size
     const gaps = coverage.complete ? '' : `, ${pluralize(skippedFiles, 'file')} not fully analyzed`
     const notes = `${staleFiles ? ', from before the edit' : ''}${gaps}`
-    const location = datacenters > 0 ? ` in ${pluralize(datacenters, 'datacenter')}` : ''
+    const place = clusters > 1 ? pluralize(clusters, 'cluster') : pluralize(datacenters, 'datacenter')
+    const location = datacenters > 0 ? ` in ${place}` : ''
     const text = nodes > 0 ? size + location : 'Foretell'
     const ready = describeReadiness(state.status)
     const label = `Foretell: ${ready}${size}, ${pluralize(errors, 'error')}, ${pluralize(warnings, 'warning')}${notes}`

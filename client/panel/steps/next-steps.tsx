@@ -124,7 +124,7 @@ function RemarkStep({ remark }: { readonly remark: Remark }): JSX.Element {
   )
 }
 
-function WaysToDecide({ asksForLogins }: Remark): JSX.Element {
+function WaysToDecide({ asksForLogins, asksForTokens }: Remark): JSX.Element {
   const view = useView()
   const { map, answer, host, ask, getQuestion, select, isEditor, canTry } = view
   const datacenter = map.sites.find(({ name, size }) => size?.source === 'assumed' && isAskedValue(view, 'nodes', name))
@@ -135,8 +135,8 @@ function WaysToDecide({ asksForLogins }: Remark): JSX.Element {
       : select({ tab: 'Assumptions' })
   return (
     <>
-      {isEditor && !map.snapshot && !map.isMesh && (
-        <Button onClick={() => host.send({ kind: 'paste' })}>Paste nodetool status</Button>
+      {isEditor && (asksForTokens || !map.snapshot) && !map.isMesh && (
+        <Button onClick={() => host.send({ kind: 'paste' })}>Paste nodetool {asksForTokens ? 'ring' : 'status'}</Button>
       )}
       {canConfirm && (
         <Button onClick={() => ask(changeDatacenter(getQuestion(), toTriedDatacenter(datacenter), {}))}>

@@ -157,7 +157,10 @@ describe('the banner with nothing down', () => {
       'AT RISK RF 2 in west leaves sessions no node to spare',
       'Foretell assumed that *clients use LOCAL_QUORUM*.',
     ])
-    expect(answer.scorecard!.weakest).toEqual({ keyspace: 'sessions', datacenters: ['west'] })
+    expect(answer.scorecard!.weakest).toEqual({
+      keyspace: 'sessions',
+      datacenters: [{ name: 'west', keyspaces: ['sessions'] }],
+    })
   })
 
   test('blames the other datacenter if a failover would not help', () => {
@@ -166,7 +169,10 @@ describe('the banner with nothing down', () => {
       'AT RISK Losing west would break shop in east',
       'The weakest point is QUORUM across datacenters on keyspace shop.',
     ])
-    expect(answer.scorecard!.weakest).toEqual({ keyspace: 'shop', datacenters: ['east'] })
+    expect(answer.scorecard!.weakest).toEqual({
+      keyspace: 'shop',
+      datacenters: [{ name: 'east', keyspaces: ['shop'] }],
+    })
   })
 
   test('starts from the nodes that saved output shows as down', () => {

@@ -79,7 +79,7 @@ export interface FailureDocumentOptions {
 const maxLinesPerStatus = 3
 
 export function buildFailureDocument(
-  { report, pages, surface }: FailureReportResult,
+  { report, pages, surface, hasOthers }: FailureReportResult,
   options: FailureDocumentOptions,
 ): readonly ReportBlock[] {
   const gate = report.gate ? buildOutageGateBlocks(report.gate) : []
@@ -97,13 +97,14 @@ export function buildFailureDocument(
     isUnknown: page.assessment.result === 'unknown',
     assumptions: getFailure(page).decidingAssumptions,
   }))
+  const isNamed = hasOthers && count === 1
   const replacement = !report.gate && describeReplacement(answers, surface)
   return [
     ...gate,
     ...(count > 1 ? [buildSummaryBlock(summaries)] : []),
     ...sorted.flatMap(page => [
       ...(count > 1 ? [{ kind: 'title', text: describeCluster(page.subject.scenario.cluster) } as const] : []),
-      ...buildClusterBlocks(getFailure(page), page, options, { gate: report.gate, replacement }),
+      ...buildClusterBlocks(getFailure(page), page, options, { gate: report.gate, replacement, isNamed }),
     ]),
     ...buildFooterBlocks(answers, listFooterOptions(pages, options, surface), report.gate !== undefined, surface),
     ...report.meshes.flatMap(mesh => buildMeshFailureBlocks(mesh, options.verbose)),
@@ -147,11 +148,18 @@ export function getUnquotedCoverage({ report, pages }: FailureReportResult, verb
   return omitQuotedEntries(report.coverage, all, verbose || report.gate ? all : first)
 }
 
+interface ClusterBlockContext {
+  readonly gate: OutageGate | undefined
+  readonly replacement: string | false
+  /** The verdict is followed by the name of its cluster, because no title has it. */
+  readonly isNamed: boolean
+}
+
 function buildClusterBlocks(
   failure: ClusterFailureReport,
   page: FailureTextReportData,
   { verbose, showsTimeline, isTrial, formatPath }: FailureDocumentOptions,
-  { gate, replacement }: { readonly gate: OutageGate | undefined; readonly replacement: string | false },
+  { gate, replacement, isNamed }: ClusterBlockContext,
 ): readonly ReportBlock[] {
   const { subject, assessment } = page
   // Whoever reads only the first line must not take an OK for an all-clear.
@@ -176,6 +184,7 @@ function buildClusterBlocks(
 
   return [
     { kind: 'statuses', lines },
+    ...(isNamed ? [{ kind: 'paragraph', text: `This answer is about cluster ${failure.cluster}.` } as const] : []),
     ...buildFailingStatementBlocks(listShownStatements(assessment, verbose), verbose, formatPath),
     ...buildVerdictAssumptionBlocks(omitNotedByGate(failure.decidingAssumptions, gate), replacement),
     ...buildOutcomeTables(page, verbose),

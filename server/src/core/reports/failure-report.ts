@@ -12,6 +12,7 @@ import { unique } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
 import type { Surface } from '../format/text.ts'
+import { listAnsweredClusters } from '../model/cluster/assumed-layout.ts'
 import { addFailureAdvice, type FailureAdvice } from '../remedies/reported-remedies.ts'
 import type { Verdict } from '../simulation/assessment/assess-request.ts'
 import { addDownNodes } from '../simulation/assessment/down-node-impact.ts'
@@ -163,6 +164,8 @@ export interface FailureReportResult {
   readonly report: FailureReport
   readonly pages: readonly FailureTextReportData[]
   readonly surface: Surface
+  /** The workspace has several clusters, so even the report of one names it. */
+  readonly hasOthers: boolean
 }
 
 export function buildFailureReport(snapshot: Snapshot, request: FailureRequest): Result<FailureReportResult> {
@@ -197,11 +200,11 @@ export function* buildFailureReportTask(
     return selectedMeshes.length > 0
       ? err(describeUnknownMeshTarget(unmatched, selectedMeshes))
       : refuseSimulation(snapshot, surface)
-  const nonMemberError = describeNonMemberTarget(snapshot, lose)
+  const nonMemberError = describeNonMemberTarget(snapshot, lose, surface)
   if (nonMemberError) return err(nonMemberError)
 
   const resolved = resolveTargets(lose, selected, isMeshTarget)
-  if (!resolved.ok) return refuseTarget(resolved.error, selected, snapshot)
+  if (!resolved.ok) return refuseTarget(resolved.error, selected, snapshot, surface)
   const targets = resolved.value
 
   // Each cluster gets the targets that it has. Nodes that saved output shows as down are added to every failure.
@@ -223,7 +226,7 @@ export function* buildFailureReportTask(
   )
   if (missing !== undefined) {
     const real = listKnownTargets(selected).filter(createRealTargetTest(selected))
-    return refuseTarget(describeUnknownFailureTarget(missing, real), selected, snapshot)
+    return refuseTarget(describeUnknownFailureTarget(missing, real), selected, snapshot, surface)
   }
 
   // A cluster or mesh that the failure does not touch is left out. Without any target, all are reported.
@@ -242,17 +245,17 @@ export function* buildFailureReportTask(
     pages.push(page)
   }
 
-  const { coverage } = snapshot
   const meshes = selectedMeshes.flatMap(mesh => {
     const failure = resolveMeshFailure(mesh, lose)
     const isAffected = lose.length === 0 || failure.hosts.size + failure.tunnels.size > 0
     return isAffected ? [buildMeshFailureReport(mesh, failure, snapshot)] : []
   })
 
-  const isIncomplete = request.requireComplete === true && !coverage.complete
+  const isIncomplete = request.requireComplete === true && !snapshot.coverage.complete
   const gate = request.failOnOutage ? { gate: buildOutageGate(pages, toScenarioOptions(request), isIncomplete) } : {}
   const unsimulated = omitSimulatedClients(snapshot, selected, request.requireComplete)
-  return ok({ report: { version: 1, clusters, meshes, coverage: unsimulated, ...gate }, pages, surface })
+  const hasOthers = listAnsweredClusters(snapshot).length > 1
+  return ok({ report: { version: 1, clusters, meshes, coverage: unsimulated, ...gate }, pages, surface, hasOthers })
 }
 
 /** Returns the full form of each target. One that only a mesh without Cassandra has is left out. */

@@ -32,6 +32,8 @@ export interface Remark {
   readonly target?: string
   /** The facts about logins are all that the answer lacks. */
   readonly asksForLogins?: true
+  /** Only the output of `nodetool ring` would decide. */
+  readonly asksForTokens?: true
   /** The tab Estimates has its numbers. */
   readonly hasEstimates?: true
 }

@@ -4,7 +4,7 @@ import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { canWork, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
+import { canWork, countsForVerdict, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnDatacenter } from '../../simulation/verdict/lost-datacenters.ts'
 import { lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
 import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
@@ -115,10 +115,11 @@ function describeOtherFailures(
     : unique(others.filter(losesOnlyOwnDatacenter).map(({ client }) => client))
   const requests = others.filter(request => !losesOnlyOwnDatacenter(request) && request.source !== 'login')
   const elsewhere = requests.filter(({ keyspace }) => !stated.some(request => request.keyspace === keyspace))
+  const alike = requests.filter(request => !elsewhere.includes(request))
 
   const parts = [
     elsewhere.length > 0 && nameKeyspaces(elsewhere),
-    elsewhere.length < requests.length && 'other requests',
+    alike.length > 0 && nameOtherRequests(alike, stated),
     others.some(({ source }) => source === 'login') && `${stated[0]?.source === 'login' ? 'other ' : ''}logins`,
     stranded.length > 0 && msg`the clients in ${stranded}`,
   ].filter(part => part !== false)
@@ -128,6 +129,14 @@ function describeOtherFailures(
     parts.length > 0 && `${capitalize(formatList(parts, parts.length))} ${isSingular ? 'fails' : 'fail'} too.`,
     names.length > 0 && msg`The failure affects [service|services] ${names}.`,
   )
+}
+
+/** These requests are on a keyspace of the headline, so their datacenter or level tells them apart. */
+function nameOtherRequests(requests: readonly RequestResult[], stated: readonly RequestResult[]): string {
+  const clients = unique(requests.map(({ client }) => client))
+  const isElsewhere = clients.every(name => stated.every(({ client }) => client !== name))
+  const levels = unique(requests.map(({ level }) => level))
+  return isElsewhere ? msg`requests from ${clients}` : msg`other requests at ${levels} from ${clients}`
 }
 
 /** The next steps may be out of view. Failures are named, so only the other bad news is counted. */

@@ -56,7 +56,12 @@ function askForDecidingFact({ subject, missing }: FailureTextReportData, { topic
     return { kind, title: topic === 'network' ? 'Some nodes may be cut off' : 'The answer is not definite', note: help }
   if (topic === 'route') return { kind, title: 'A WireGuard route is in doubt', note: 'The files do not confirm it.' }
   if (topic === 'tokens')
-    return { kind, title: 'The tokens are unknown', note: 'The output of `nodetool ring` has them.' }
+    return {
+      kind,
+      title: 'The tokens are unknown',
+      note: 'The output of `nodetool ring` has them.',
+      asksForTokens: true,
+    }
 
   // Other facts may be missing too, but they would not decide whether logins work.
   const fact = missing.facts.find(other => !other.assumed && (topic !== 'logins' || isAboutLogins(other)))

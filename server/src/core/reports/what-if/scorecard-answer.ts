@@ -1,15 +1,19 @@
 /** The scorecard of the what-if panel: a button for each kind of failure, and the verdict while nothing is down. */
 
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
+import { resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { LruCache } from '../../cache/lru-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Task } from '../../control-flow/task.ts'
 import type { Finding } from '../../findings/finding.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Verdict } from '../../simulation/assessment/assess-request.ts'
-import { type AssessedCluster, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
+import { addDownNodes } from '../../simulation/assessment/down-node-impact.ts'
+import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
+import { type AssessedCluster, assessFailure, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
 import {
   computeScorecard,
   findWeakestRow,
@@ -36,8 +40,12 @@ export interface WhatIfScorecard {
   readonly notes: readonly string[]
   /** The keyspaces that a row breaks, starting with that of the weakest point. */
   readonly weakKeyspaces: readonly string[]
-  /** Set if all requests work now, and a single failure would break those from these datacenters. */
-  readonly weakest?: { readonly keyspace: string; readonly datacenters: readonly string[] }
+  /** Set if all requests work now, but not after a single failure. */
+  readonly weakest?: {
+    readonly keyspace: string
+    /** Each datacenter whose clients some failure of the weakest kind breaks, and on which keyspaces. */
+    readonly datacenters: readonly { readonly name: string; readonly keyspaces: readonly string[] }[]
+  }
   /** Takes the place of the rows while faults in the files make requests fail, because every row would fail too. */
   readonly blocked?: string
   /** What works now, and fails once the nodes that will not start again have stopped. */
@@ -154,7 +162,7 @@ function buildScorecard(subject: AssessedCluster, scorecard: Scorecard, steps: r
       request => getVerdictStatus(request) === 'FAIL' && countsForVerdict(request),
     ),
   )
-  const weakest = isForecastDue(scorecard) ? locateWeakestPoint(scorecard) : undefined
+  const weakest = isForecastDue(scorecard) ? locateWeakestPoint(subject, scorecard) : undefined
   return {
     summary: joinSentences(`${size}.`, formatAssumptions(assumptions)),
     rows,
@@ -170,11 +178,25 @@ function buildScorecard(subject: AssessedCluster, scorecard: Scorecard, steps: r
   }
 }
 
-function locateWeakestPoint(scorecard: Scorecard): WhatIfScorecard['weakest'] {
+function locateWeakestPoint(subject: AssessedCluster, scorecard: Scorecard): WhatIfScorecard['weakest'] {
   const row = findWeakestRow(scorecard)
-  const results = row ? selectWorstResults(row.assessment) : []
-  const [first] = results
-  return first && { keyspace: first.keyspace, datacenters: unique(results.map(({ client }) => client)) }
+  const [first] = row ? selectWorstResults(row.assessment) : []
+  if (!row || !first) return undefined
+
+  // The row has one example, and another failure of its kind may break other clients.
+  const { scenario } = subject
+  const { topology, network } = getClusterAnalysisInput(scenario.cluster)
+  const broken = row.distinctUnits
+    .map(unit => addDownNodes(scenario, resolveFailureUnits(topology, network, [unit]).failure))
+    .flatMap(failure => assessFailure(subject, failure).results)
+    .filter(request => getVerdictStatus(request) === 'FAIL' && countsForVerdict(request))
+
+  const byClient = groupBy([...selectWorstResults(row.assessment), ...broken], ({ client }) => client)
+  const datacenters = [...byClient].map(([name, own]) => ({
+    name,
+    keyspaces: unique(own.map(({ keyspace }) => keyspace)),
+  }))
+  return { keyspace: first.keyspace, datacenters }
 }
 
 /** With `isAside`, the status has another reason. */

@@ -6,12 +6,13 @@
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { parseConfigDuration } from '../../project-config/foretell-yaml-values.ts'
 import { failureTargetNouns } from '../../simulation/scenario/failure-targets.ts'
+import { splitList } from '../../strings/split-list.ts'
 import type { FailureTarget } from '../failure-target-list.ts'
 
 export interface TypedText {
   /** The clusters that the text starts with, or else all. */
   readonly clusters: readonly string[]
-  /** The words of the failure, in the syntax of `--lose`. */
+  /** In the syntax of `--lose`. */
   readonly lose: readonly string[]
   readonly forSeconds: number | undefined
 }
@@ -30,7 +31,7 @@ export function parseTypedText(
 
   const { clusters, rest } = takeClusters((end < 0 ? typed : typed.slice(0, end)).join(' '), all, targets)
   const own = targets.filter(({ cluster }) => clusters.includes(cluster))
-  const lose = rest.split(',').flatMap(part => toTargets(part.split(' ').filter(Boolean), own))
+  const lose = rest.split(',').flatMap(part => toTargets(splitNames(part, own), own))
   return ok({ clusters, lose, forSeconds: millis && millis / 1000 })
 }
 
@@ -56,10 +57,14 @@ function takeClusters(text: string, all: readonly string[], targets: readonly Fa
   return { clusters, rest: text.slice(longest.word.length + 1) }
 }
 
-/** Turns `node db1` into `node:db1`, and drops `and`. A name that contains such a word stays whole. */
-function toTargets(words: readonly string[], targets: readonly FailureTarget[]): readonly string[] {
-  if (targets.some(({ name }) => name === words.join(' '))) return words
+/** A name with a space, such as `US East`, stays in one piece. */
+function splitNames(text: string, targets: readonly FailureTarget[]): readonly string[] {
+  const names = new Set(targets.flatMap(({ id, name }) => [id, name, name.slice(name.indexOf('/') + 1)]))
+  return splitList(text, item => !item.includes(' ') || names.has(item)).filter(Boolean)
+}
 
+/** Turns `node db1` into `node:db1`, and drops `and`. */
+function toTargets(words: readonly string[], targets: readonly FailureTarget[]): readonly string[] {
   const lose: string[] = []
   for (let index = 0; index < words.length; index++) {
     const [word, name] = [words[index]!, words[index + 1]]
