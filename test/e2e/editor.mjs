@@ -148,6 +148,12 @@ function driver(page) {
       await quickInput.waitFor({ state: 'hidden' })
       await page.keyboard.press('F9')
     },
+    /** Runs Simulate Failure…, and takes its first row, which is the map. */
+    async pickMap() {
+      await pick('>Foretell: Simulate Failure…', 'Foretell: Simulate Failure…')
+      await quickInput.locator('.monaco-list-row.focused', { hasText: 'Open the map' }).waitFor()
+      await page.keyboard.press('Enter')
+    },
     /** Waits until the first comparison with HEAD has finished. */
     async waitForComparison() {
       const input = quickInput.locator('input[type=text]').first()

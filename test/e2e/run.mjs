@@ -202,6 +202,7 @@ const scenarios = {
   readme: { write: copyOf('samples/site-gateways'), run: mendRoute },
   'production-file': { ...(await loadSources('test/e2e/scenarios/production-file.ts')) },
   'selected-keyspace': { ...(await loadSources('test/e2e/scenarios/selected-keyspace.ts')) },
+  'typed-question': { ...(await loadSources('test/e2e/scenarios/typed-question.ts')) },
   ...(await loadSources('test/e2e/scenarios/edit-plans.ts')).scenarios,
   ...(await loadSources('test/e2e/scenarios/plan-fields.ts')).scenarios,
   ...(await loadSources('test/e2e/scenarios/start-list.ts')).scenarios,

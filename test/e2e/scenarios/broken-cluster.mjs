@@ -96,7 +96,7 @@ export async function brokenCluster({ editor, step, picture, whatIf, verdict }) 
   })
 
   await step('Simulate Failure… opens the map, where a rack is lost', async () => {
-    await runCommand('Foretell: Simulate Failure…')
+    await editor.pickMap()
     await page.locator('.tab.active', { hasText: 'What if…' }).waitFor()
     await whatIf.locator('.verdict:not(.pending)').waitFor()
     await whatIf.getByRole('button', { name: /^rack rack2 of frankfurt/ }).click()

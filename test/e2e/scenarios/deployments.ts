@@ -62,6 +62,8 @@ async function checkKeyboardSimulation(
     await page.keyboard.type('Foretell: Simulate Failure')
     await quickInput.locator('.monaco-list-row.focused', { hasText: 'Foretell: Simulate Failure…' }).waitFor()
     await page.keyboard.press('Enter')
+    await quickInput.locator('.monaco-list-row.focused', { hasText: 'Open the map' }).waitFor()
+    await page.keyboard.press('Enter')
     await whatIf.locator('.verdict:not(.pending)').waitFor()
     const pressUntil = async (key: string, selector: string) => {
       for (let count = 0; count < 20 && (await whatIf.locator(selector).count()) === 0; count++)

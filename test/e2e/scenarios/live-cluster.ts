@@ -33,7 +33,7 @@ export async function nodetoolOutput({ editor, folder, step, picture, whatIf, st
     await page.keyboard.press('Escape')
     await findLens(page, 'Show what fails').click()
     await whatIf.locator('.verdict:not(.pending)', { hasText: '10.1.0.12 down' }).waitFor()
-    await whatIf.locator('.verdict', { hasText: 'rests on cluster.txt' }).waitFor()
+    await whatIf.locator('.subject', { hasText: 'already down in cluster.txt' }).waitFor()
     await runCommand('View: Close All Editors')
   })
   await step('the selection is analyzed and can be discarded, and no file is written', async () => {

@@ -23,18 +23,17 @@ export async function run({ editor, step, picture, status, whatIf }: Stage): Pro
       await rows.filter({ hasText: 'Simulate Failure…' }).waitFor()
     }
     await rows.filter({ hasText: 'Simulate Failure…' }).click()
-    await rows.filter({ hasText: 'datacenter of core and cache' }).first().waitFor()
+    await rows.filter({ hasText: 'Open the map of core' }).first().waitFor()
     await picture('question')
   })
   await step('a part of a name is completed, and a host has the row of its cluster', async () => {
     await typeInPalette('oslo2')
-    await rows.filter({ hasText: 'node of archive' }).click()
-    await rows.filter({ hasText: 'requests succeed' }).waitFor()
+    await rows.filter({ hasText: /archive-oslo2 down.*archive.*requests succeed/s }).waitFor()
   })
   await step('the first row for a datacenter names the service that fails', async () => {
     await typeInPalette('fra')
     await rows.filter({ hasText: 'only the clients in fra' }).waitFor()
-    assert.match(await rows.first().innerText(), /FAIL\s+core.*services\/shipping.*shipments fails for clients in ams/s)
+    assert.match(await rows.first().innerText(), /FAIL.*core.*services\/shipping.*shipments fails for clients in ams/s)
     await picture('rows')
   })
   await step('the row opens the map, and another cluster keeps the failure', async () => {

@@ -46,7 +46,7 @@ export async function withoutFolder({ editor, step, picture, status, whatIf, ver
   await step('a single schema has a map of its own', async () => {
     await openFile(join(folder, 'schema.cql'))
     await page.locator('.codelens-decoration a', { hasText: 'fails with one node down' }).waitFor()
-    await runCommand('Foretell: Simulate Failure…')
+    await editor.pickMap()
     await whatIf.locator('.keyspace', { hasText: 'carts' }).waitFor()
   })
   await step('Enter starts a new line after a complete value', async () => {

@@ -13,6 +13,7 @@ export interface Stage {
     waitForComparison(): Promise<void>
     saveAll(): Promise<void>
     showMap(): Promise<void>
+    pickMap(): Promise<void>
     planChange(name: string): Promise<void>
     openFile(path: string): Promise<void>
     typeInPalette(text: string): Promise<void>
