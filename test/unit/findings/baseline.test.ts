@@ -14,6 +14,7 @@ const withIds = (...ids: readonly string[]) =>
     id =>
       ({
         id,
+        effect: 'breaks-later',
         occurrences: [{}],
         aliases: {
           occurrenceIds: (): readonly string[] => [id],

@@ -13,12 +13,14 @@ const nameStartPattern =
 export function matchRenamedEntries(
   findings: readonly Finding[],
   ids: readonly string[],
+  isWithinLimit: (entry: string, finding: Finding) => boolean,
 ): { readonly covered: ReadonlySet<Finding>; readonly used: readonly string[] } {
   const coveredOccurrences = new Map(findings.map(finding => [finding, new Map<number, readonly string[]>()]))
 
   for (const [base, entries] of groupBy(ids, id => id.replace(/ \d{1,4}$/, ''))) {
     const [rule = '', ...names] = base.split(nameStartPattern)
     const matches = findings.flatMap(finding => {
+      if (!entries.some(entry => isWithinLimit(entry, finding))) return []
       const indexes = finding.aliases.matchFormerEntry({ rule, names })
       return indexes.length > 0 ? { finding, indexes, span: finding.occurrences[indexes[0]!]!.span } : []
     })
