@@ -123,3 +123,24 @@ describe('a baseline', () => {
     expect(applyBaseline(findings, { path: 'b.json', text: 'null' }).shown).toHaveLength(2)
   })
 })
+
+describe.each([
+  ['drift/differs-in-datacenter', 'concurrent_writes: 256'],
+  ['drift/differs-in-cluster', 'paxos_variant: v2'],
+])('%s on two nodes', (rule, line) => {
+  const listDrift = (second: string, config = '') =>
+    listFindings(`#- cluster: 1x6
+#- dc1/db5/cassandra.yaml (patch)
+${line}
+#- dc1/db6/cassandra.yaml (patch)
+${second}
+${config}`).filter(finding => /drift|suppressions/.test(finding))
+
+  test('is covered by a suppression on the one that is not marked', () => {
+    expect(listDrift(line)).toEqual([expect.stringContaining(rule)])
+    expect(listDrift(`row_cache_size: 0MiB\n# foretell: ignore ${rule} larger machine\n${line}`)).toEqual([])
+    expect(
+      listDrift(line, `#- foretell.yaml\nsuppress:\n  - { rule: ${rule}, entity: db6, reason: larger }\n`),
+    ).toEqual([])
+  })
+})

@@ -6,6 +6,7 @@ import type { Client } from '../model/client/client.ts'
 import type { Workload, WorkloadUse } from '../model/client/workload.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import type { Entity } from '../model/entity.ts'
+import type { Node } from '../model/node/node.ts'
 import type { ValidAssertion } from '../project-config/assertion.ts'
 import type { Joined } from '../source/basis.ts'
 import type { Span } from '../source/span.ts'
@@ -65,6 +66,12 @@ export interface SharedRoot {
   readonly items?: readonly string[]
 }
 
+/** The line of one node. */
+export interface NodeLine {
+  readonly node: Node
+  readonly span: Span
+}
+
 /** What the gate needs beyond the effect (`findings/faults.ts`). */
 export interface OutageFacts {
   /** The node will not start, although no program refuses its files, as when a port is taken. */
@@ -90,6 +97,8 @@ export interface FoldingFacts {
    */
   readonly cause?: string | undefined
   readonly root?: SharedRoot
+  /** The nodes that share a difference, of which only the first is marked. A suppression on any of them covers it. */
+  readonly sharedBy?: readonly NodeLine[]
   /**
    * A failed assertion that supersedes it does not show this place, so both are shown
    * (`findings/phases/assertion-causes.ts`).

@@ -3,7 +3,7 @@
  * Suppressions are checked too: those that are unused, have expired or name an unknown rule become findings.
  */
 
-import { lazy } from '../../cache/memoize.ts'
+import { lazy, memoize } from '../../cache/memoize.ts'
 import { fileEntity } from '../../model/entity.ts'
 import type { ProjectConfig, SuppressionConfig } from '../../project-config/project-config.ts'
 import {
@@ -179,13 +179,18 @@ const isInFormerGroup = (rule: string, selector: string): boolean =>
 
 const noFindings: ReadonlySet<RawFinding> = new Set()
 
-/** Lists the finding as it is, and as the rules reported it that had it in an earlier release. */
-function listForms(finding: RawFinding): readonly RawFinding[] {
+/** Lists the finding as it is, as each node that shares it has it, and as the rules of an earlier release reported it. */
+const listForms = memoize((finding: RawFinding): readonly RawFinding[] => {
+  const shared = (finding.sharedBy ?? []).map(({ node, span }) => ({
+    ...finding,
+    span: resolveOrigin(span),
+    relatedEntities: [node],
+  }))
   const formers = (finding.formerFindings ?? []).flatMap(({ rule, entity, span }) =>
     span ? { ...finding, rule, span: resolveOrigin(span), entities: [entity] } : [],
   )
-  return [finding, ...formers]
-}
+  return [finding, ...shared, ...formers]
+})
 
 const isCovered = (suppression: Suppression, finding: RawFinding): boolean =>
   listForms(finding).some(form => matchesRule(suppression.rule, form.rule) && suppression.covers(form))

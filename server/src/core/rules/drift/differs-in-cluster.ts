@@ -117,6 +117,7 @@ authenticator: PasswordAuthenticator
             : 'Use the same value on all nodes',
           related: example.span ? [{ span: example.span, message: `${name} on node ${example.node.name}` }] : [],
           entities: [nodeSettingEntity(outlier.node, name)],
+          sharedBy: minority.nodes.map(({ node, span }) => ({ node, span: span ?? node.span })),
           relatedEntities: minority.nodes.slice(0, 20).flatMap(({ node }) => [node, nodeSettingEntity(node, name)]),
           fixes: () => {
             if (!minority.nodes.every(({ node }) => canCopyValue(name, example.node, node))) return []
