@@ -1,7 +1,7 @@
 /** Tests the JVM rules, the coverage and the hover beside a whole cassandra-env.sh. */
 import { expect, test } from 'vitest'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
-import { buildSnapshot, getFindings } from '../../support/check.ts'
+import { buildSnapshot, checkFix, getFindings } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { createStartupScript } from '../../support/startup-script.ts'
 
@@ -22,6 +22,10 @@ const append = (flag: string) => `JVM_OPTS="$JVM_OPTS ${flag}"`
 test.each([
   ['the untouched script', host(''), []],
   ['most of the memory', host('MAX_HEAP_SIZE=14G'), ['warning jvm/heap-beyond-memory']],
+  ['a heap below 32 MiB', host('MAX_HEAP_SIZE=31M'), ['error jvm/startup-refused']],
+  ['the small heap of a lab', host('MAX_HEAP_SIZE=64M'), []],
+  ['a tiny heap that a script may replace', host('MAX_HEAP_SIZE=8M\n. /etc/sizes'), ['warning jvm/startup-refused']],
+  ['a tiny heap in containers', containers('cassandra:5.0', { MAX_HEAP_SIZE: '8m' }), ['error jvm/startup-refused']],
   ['a size at the end', host('', 'MAX_HEAP_SIZE=14G'), ['warning jvm/ignored-option']],
   ['an assumed CMS', host('MAX_HEAP_SIZE=4G', '', '4.1'), ['warning jvm/startup-refused']],
   ['a script that may set the other size', host('. /etc/sizes\nMAX_HEAP_SIZE=4G', '', '4.1'), []],
@@ -100,4 +104,12 @@ test('explains the heap in its hover', () => {
     `"**The heap is 1 GiB**, set by \`MAX_HEAP_SIZE\` in compose.yaml:3. The garbage collector is G1 (the default). To see how much memory is left, set \`memory\` in foretell.yaml."`,
   )
   expect(hover(compose, 'compose.yaml', '-Xmx3G')).toBeUndefined()
+})
+
+test.each([
+  ['-Xms24M\n-Xmx24M', '-Xms24G\n-Xmx24G'],
+  ['-Xms4m\n-Xmx8m\n-Xmn800M', '-Xms4G\n-Xmx8G\n-Xmn800M'],
+])('one fix corrects the unit of %j', (tiny, intended) => {
+  const withOptions = (lines: string) => `#- cassandra: 4.1\n#- cluster: 1x1\n#- dc1/db1/jvm-server.options\n${lines}\n`
+  checkFix('jvm/startup-refused', withOptions(tiny), withOptions(intended))
 })

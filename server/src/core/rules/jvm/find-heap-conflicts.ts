@@ -1,19 +1,21 @@
-/** Combinations of heap sizes and garbage collectors that the startup script or the JVM rejects. */
+/** Combinations of heap sizes and garbage collectors that the startup script or the JVM rejects, or that are too small. */
 
 import { isSince } from '../../catalog/cassandra-version.ts'
 import { computeHeapBytes } from '../../catalog/heap-sizing.ts'
 import { getShippedCollector } from '../../catalog/java-support.ts'
+import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { isMeantAsSize } from '../../model/node/heap.ts'
 import { type JvmFlag, parseJvmSize } from '../../model/node/jvm-facts.ts'
 import { type JvmLaunch, listJvmLaunches, type SizeSetting } from '../../model/node/jvm-launches.ts'
 import type { Node } from '../../model/node/node.ts'
-import type { Span } from '../../source/span.ts'
+import { getSpanText, type Span } from '../../source/span.ts'
 import { validateJavaOption } from '../../validation/java/java-option.ts'
 import type { Violation } from '../rule.ts'
 import type { JvmRefusal } from '../shared/java-option-messages.ts'
 import { findWordSpan, replaceSpan } from '../shared/line-edits.ts'
+import { minStartingHeapBytes } from './heap-thresholds.ts'
 
 export interface HeapConflict extends JvmRefusal, Pick<Violation, 'related' | 'fixes' | 'restsOn'> {
   readonly span: Span
@@ -31,6 +33,7 @@ const checks: readonly Check[] = [
   checkFlagPairs,
   checkYoungSizeWithG1,
   checkInitialSize,
+  checkTinyHeap,
   checkVariablePair,
   checkVariableUnits,
   checkSeveralCollectors,
@@ -99,6 +102,32 @@ function checkInitialSize(launch: JvmLaunch, node: Node): HeapConflict | undefin
     ...(!(initial.flag && max.flag) && { detail: 'cassandra-env.sh takes the other size from MAX_HEAP_SIZE.' }),
     ...(isOneFile && max.flag && { related: [{ span: max.flag.span, message: 'the maximum is set here' }] }),
     help: 'Set -Xms and -Xmx to the same size',
+  }
+}
+
+/** Usually `24M` was meant as `24G`. If only the maximum is that small, `checkInitialSize` reports it. */
+function checkTinyHeap(launch: JvmLaunch, node: Node): HeapConflict | undefined {
+  const { initial, max, young } = launch.sizes
+  const bytes = parseJvmSize(max?.value ?? '')
+  if (!max?.value || !bytes || bytes >= minStartingHeapBytes || checkInitialSize(launch, node)) return undefined
+
+  // The initial size changes with the maximum, and so does a young generation that has the same slip.
+  const slips = unique([max, initial, young]).flatMap(size => {
+    const value = size?.value ?? ''
+    const isSlip =
+      size && /^\d+m$/i.test(value) && parseJvmSize(value)! <= bytes && getSpanText(size.span).endsWith(value)
+    return isSlip ? replaceSpan({ ...size.span, start: size.span.end - value.length }, `${value.slice(0, -1)}G`) : []
+  })
+  const corrected = slips[0]?.span.end === max.span.end ? slips[0].newText : undefined
+
+  return {
+    ...locate(max),
+    restsOn: node.deployed,
+    isSuspected: !node.yaml || launch.unreadSpan !== undefined,
+    reason: `a heap of ${formatBytes(bytes)} is too small`,
+    help: corrected ? `Did you mean ${corrected}?` : 'Use a heap of at least 512M',
+    fixes: () =>
+      corrected ? [{ title: `Set the heap size to ${corrected}`, safe: false, edits: slips, caution: 'guess' }] : [],
   }
 }
 

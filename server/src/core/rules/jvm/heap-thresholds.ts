@@ -16,5 +16,8 @@ export const minUncompressedHeapBytes: Partial<Readonly<Record<GarbageCollector,
   Serial: 32 * gibibyte,
 }
 
+/** With less, Cassandra runs out of memory while it starts. Measured with 3.11.19, 4.1.10 and 5.0.9 on Java 17. */
+export const minStartingHeapBytes = 32 * mebibyte
+
 /** Above this size, collectors that stop the world to collect a whole generation may cause long pauses. */
 export const largeHeapBytes = 16 * gibibyte
