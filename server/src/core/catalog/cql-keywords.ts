@@ -23,6 +23,7 @@ const reservedUntil40 = 'default mbean mbeans replace unset'
 const constants = 'true false nan infinity'
 const nativeTypes =
   'ascii bigint blob boolean counter date decimal double duration float inet int smallint text time timestamp timeuuid tinyint uuid varchar varint'
+export const nativeTypeNames: readonly string[] = nativeTypes.split(' ')
 const unreserved =
   'aggregate all as called clustering compact contains custom exists filtering finalfunc frozen function functions group initcond input key keys keyspaces language like list login map nologin nosuperuser options partition password per permission permissions returns role roles sfunc static storage stype superuser trigger tuple type user users values'
 const unreservedNoType = 'cast count distinct json ttl writetime'

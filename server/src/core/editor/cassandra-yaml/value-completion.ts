@@ -5,6 +5,7 @@
 
 import { listSuggestedClasses } from '../../catalog/bundled-classes.ts'
 import { listCompactionStrategies } from '../../catalog/cql-table-options.ts'
+import { findShippedQuantity } from '../../catalog/default-config-files.ts'
 import { findQuantityType, listAcceptedQuantityUnits, type QuantityType } from '../../catalog/quantity.ts'
 import { findClassSchema, getSettingsCatalog, type ResolvedSettingSchema } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
@@ -84,7 +85,7 @@ function suggestValues(context: ValueContext): readonly Suggestion[] {
 
   const defaultValue = definition.property.default
   const quantity = findQuantityType(type)
-  if (quantity) return suggestQuantities(quantity, defaultValue, context.prefix)
+  if (quantity) return suggestQuantities(quantity, defaultValue, context)
   if (type === 'boolean' || type === 'Boolean') return suggestKeywords(['true', 'false'], defaultValue)
   const keywords = findAcceptedConstants(series, { name: definition.name, type })
   if (keywords) return suggestKeywords(keywords, isList ? undefined : defaultValue)
@@ -105,12 +106,19 @@ function acceptsClassName({ series, key, definition }: ValueContext): boolean {
   return constructors.some(parameters => parameters.length === 1 && parameters[0] === 'String')
 }
 
-/** Suggests units after the typed number, or the default if no number has been typed. */
-function suggestQuantities(quantity: QuantityType, defaultValue: unknown, prefix: string): readonly Suggestion[] {
+/** Suggests units after the typed number, that of the shipped value first. Without a number, suggests the default. */
+function suggestQuantities(
+  quantity: QuantityType,
+  defaultValue: unknown,
+  { series, path, prefix }: ValueContext,
+): readonly Suggestion[] {
   const digits = /^\d+/.exec(prefix)?.[0]
   if (digits === undefined)
     return typeof defaultValue === 'string' ? [suggest(defaultValue, 'value', 0, 'default')] : []
-  return listAcceptedQuantityUnits(quantity).map((unit, rank) => ({
+
+  const usual = String(findShippedQuantity(series, path.join('.')) ?? defaultValue).replace(/^\d+/, '')
+  const units = listAcceptedQuantityUnits(quantity).toSorted((a, b) => Number(b === usual) - Number(a === usual))
+  return units.map((unit, rank) => ({
     ...suggest(`${digits}${unit}`, 'unit', rank),
     detail: unitNames[unit] ?? unit,
   }))

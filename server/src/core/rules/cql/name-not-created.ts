@@ -74,7 +74,11 @@ ALTER TABLE oders ADD note text;
         ...(typo && { help: typo.violation.help, fixes: typo.violation.fixes! }),
       }
     }
-    for (const { name, violation } of typos) if (!errors.some(error => error.name === name)) yield violation
+    // The mistyped type of a key column is an error of its own, which names the type as `other`.
+    const reported = errors.map(({ kind, name, other, replacement }) =>
+      kind === 'key-not-frozen' && replacement ? other : name,
+    )
+    for (const { name, violation } of typos) if (!reported.includes(name)) yield violation
   },
 })
 

@@ -41,9 +41,11 @@ const descriptions: { readonly [K in SchemaErrorKind]: Describe } = {
   'duplicate-column': name => [`column ${name} is declared twice`, 'Remove or rename one of them'],
   'duplicate-field': name => [`field ${name} is declared twice`, 'Remove or rename one of them'],
   'duplicate-key-column': name => [`column ${name} is in the primary key twice`, 'List it once'],
-  'key-not-frozen': name => [
-    `the type of primary key column ${name} is not frozen`,
-    'Wrap its type in `frozen<…>`',
+  'key-not-frozen': (name, unknownType, error) => [
+    `the type of primary key column ${name} is ${unknownType ? `${unknownType}, which is unknown` : 'not frozen'}`,
+    unknownType
+      ? suggest(error, `Correct the name. If another script creates that type, write ${code(`frozen<${unknownType}>`)}`)
+      : 'Wrap its type in `frozen<…>`',
     'A collection or user-defined type in a key must be frozen.',
   ],
   'key-counter': name => [`primary key column ${name} is a counter`, removeFromKey],
@@ -303,17 +305,19 @@ export function toSchemaViolation(error: ReplayError, serverName: string): Viola
     entities: [statementEntity(operation.script, `${operation.objectKind} ${operation.name.value} ${name} ${kind}`)],
     fixes: () => {
       if (frozen) return [{ title: `Declare ${name} as ${frozen.text}`, safe: false, edits: frozen.edits }]
-      if (kind === 'unknown-type' || (kind === 'missing-object' && other === 'type')) return replaceSqlTypes(error)
+      if (kind === 'key-not-frozen') return replacement ? replaceTypes(error, new Map([[other, replacement]])) : []
+      if (kind === 'unknown-type' || (kind === 'missing-object' && other === 'type'))
+        return replaceTypes(error, cqlTypeBySqlName)
       return offerReplacement(span, isAtName ? newText : undefined)
     },
   }
 }
 
 /** The error is at the name of a column, and its type follows. */
-function replaceSqlTypes({ span: { file, end } }: ReplayError): readonly Fix[] {
+function replaceTypes({ span: { file, end } }: ReplayError, intended: ReadonlyMap<string, string>): readonly Fix[] {
   const [type] = /^[^<,);]{0,200}(?:<[^();]{0,500}?>(?![\s>]{0,9}[>]))?/.exec(file.text.slice(end, end + 700))!
   const edits = [...type.matchAll(/\w+/g)].flatMap(({ 0: word, index }) => {
-    const newText = cqlTypeBySqlName.get(word.toLowerCase())
+    const newText = intended.get(word.toLowerCase())
     return newText ? { span: createSpan(file, end + index, end + index + word.length), newText } : []
   })
   return edits.length > 0 ? [{ title: `Replace with ${edits[0]!.newText}`, safe: false, edits }] : []

@@ -5,7 +5,7 @@ import type { Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findNodeSubnet } from '../../model/node/node-subnet.ts'
 import type { OddLine } from '../../rules/drift/odd-one-out.ts'
-import { insertLineAbove, insertLinesBelow } from '../../rules/shared/line-edits.ts'
+import { insertLineAbove, insertLinesBelow, replaceSpan } from '../../rules/shared/line-edits.ts'
 import { createSpan, getSpanText, toAnchorSpan } from '../../source/span.ts'
 import { getSettingLineText, getValueSpan, readSettingSections } from './setting-lines.ts'
 
@@ -26,17 +26,20 @@ export function listLostDatacenters(nodes: readonly Node[]): readonly OddLine[] 
   })
 }
 
-/** A section lacks `key`, and the other hosts' sections with the same value of `knownKey` agree on it. */
+/** A section lacks `key` or leaves it empty, and the other hosts' sections with the same value of `knownKey` agree on it. */
 export function listLostPeerLines({ interfaces }: Mesh, key: string, knownKey: string): readonly OddLine[] {
-  const list = ({ section }: MeshPeer, name: string) => section.settings.filter(setting => setting.key === name)
+  const list = ({ section }: MeshPeer, name: string) =>
+    section.settings.filter(setting => setting.key === name && !setting.empty)
   const peers = interfaces.flatMap(iface => (iface.file.managed ? [] : iface.peers))
   return [...groupBy(peers, peer => list(peer, knownKey)[0]?.value ?? peer).values()].flatMap(alike => {
     const [lacking, ...more] = alike.filter(peer => list(peer, key).length === 0)
     const [model, ...others] = alike.flatMap(peer => list(peer, key))
     if (!lacking || more.length > 0 || !model || others.some(({ value }) => value !== model.value)) return []
 
-    const [span, witness] = [lacking.section.header, model.valueSpan]
-    const edit = insertLinesBelow(list(lacking, knownKey)[0]!.lineSpan, getSpanText(model.lineSpan))
+    const empty = lacking.section.settings.find(setting => setting.key === key)?.lineSpan
+    const line = getSpanText(model.lineSpan)
+    const edit = empty ? replaceSpan(empty, line) : insertLinesBelow(list(lacking, knownKey)[0]!.lineSpan, line)
+    const [span, witness] = [empty ?? lacking.section.header, model.valueSpan]
     const [host, expected] = [lacking.iface.host.name, getSpanText(witness)]
     return { span, edit, host, key, found: undefined, expected, evidence: 'other hosts have', witness }
   })

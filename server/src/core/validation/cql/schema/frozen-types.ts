@@ -14,8 +14,9 @@ interface FrozenType {
   readonly edits: readonly TextEdit[]
 }
 
-/** Returns undefined for another error, and for a column that the statement does not declare, as in a view. */
-export function freezeType({ kind, name, operation }: ReplayError): FrozenType | undefined {
+/** Returns undefined for another error, for a key's unknown type, and for a column that the statement does not declare, as in a view. */
+export function freezeType({ kind, name, other, operation }: ReplayError): FrozenType | undefined {
+  if (kind === 'key-not-frozen' && other !== undefined) return undefined
   const isInner = kind === 'nested-not-frozen'
   if (!isInner && kind !== 'key-not-frozen' && kind !== 'type-with-collection' && kind !== 'field-not-frozen')
     return undefined

@@ -1,5 +1,7 @@
 /** Validates the columns of CREATE TABLE and the fields of CREATE TYPE. */
+import { nativeTypeNames } from '../../../catalog/cql-keywords.ts'
 import { cqlTypeByForeignName, isSqlTypeName } from '../../../catalog/cql-schema-errors.ts'
+import { findClosestName } from '../../../strings/closest-name.ts'
 import { type CqlType, flattenCqlType, isMultiCell, isNativeType } from '../../../syntax/cql/column-type.ts'
 import type { ColumnDefinition } from '../../../syntax/cql/definitions.ts'
 import type { CqlName, CqlProperty, CqlTableStatement } from '../../../syntax/cql/syntax-tree.ts'
@@ -16,7 +18,8 @@ export function* validateNewTable(
   yield* findDuplicates(columns).map(column => createSchemaError('duplicate-column', column))
   const key = [...partitionKey, ...clusteringKey]
   const columnsByName = new Map(columns.map(column => [column.name, column]))
-  yield* validatePrimaryKey(key, columnsByName, state)
+  for (const error of validatePrimaryKey(key, columnsByName, state))
+    yield error.kind === 'key-not-frozen' ? blameUnknownType(error, columnsByName.get(error.name)!, state) : error
   for (const { text } of key) columnsByName.delete(text)
   for (const column of columns) yield* validateColumnType(column, state)
   const otherColumns = [...columnsByName.values()]
@@ -25,6 +28,14 @@ export function* validateNewTable(
   const nonCounter = otherColumns.find(column => !isCounterColumn(column) && column.type.kind !== 'other')
   if (nonCounter) yield createSchemaError('counter-mixed', nonCounter, counter.name)
   yield* validateCounterOptions(properties, name!.text)
+}
+
+/** `uu` in a key is more likely a mistyped `uuid` than a user-defined type. Cassandra rejects it either way. */
+function blameUnknownType(error: SchemaError, { type, span }: ColumnDefinition, { types }: SchemaState): SchemaError {
+  if (type.kind !== 'user' || types.has(type.name)) return error
+  const longer = nativeTypeNames.filter(name => name.startsWith(type.name))
+  const replacement = findClosestName(type.name, nativeTypeNames) ?? (longer.length === 1 ? longer[0] : undefined)
+  return { ...error, span, other: type.name, replacement }
 }
 
 export function* validateCounterOptions(properties: readonly CqlProperty[], name: string): Iterable<SchemaError> {
