@@ -8,6 +8,7 @@ import { getLineText, offsetToPosition, shareLine } from '../core/source/line-in
 import type { Span } from '../core/source/span.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { applyChanges, getAnalysis } from './analysis.ts'
+import { wouldUndoChoice } from './choices.ts'
 import { addChanges, listFindingsInRange, toDiagnostics } from './diagnostics.ts'
 import { getEarlyFindings, getKnownPart, getSnapshotOfFile } from './first-pass.ts'
 import { isRecord } from './from-lsp.ts'
@@ -122,7 +123,7 @@ function createContext(
       ? getEarlyFindings(firstPass, file)
       : snapshot.getFileFindings(path).map(finding => applyAdvice(finding, session.changes))
   const withChanges = (finding: FindingAtOccurrence) => addChanges(session, finding)
-  const isInFile = ({ span }: FindingAtOccurrence) => span.file.path === path && span.file.text === file.text
+  const isInFile = ({ span }: { readonly span: Span }) => span.file.path === path && span.file.text === file.text
 
   return {
     snapshot,
@@ -142,6 +143,8 @@ function createContext(
     lineMap,
     listFindings,
     listChanges: () => session.changes?.all.filter(isInFile) ?? [],
+    listWaysBack: () => session.changes?.waysBack.filter(isInFile) ?? [],
+    wouldUndoChoice: finding => wouldUndoChoice(session, finding),
     findEditPlan: range => findEditPlan(session, range),
     toDiagnostic: finding => toDiagnostic(withChanges(finding), toUri, getDocsUrl),
     listShownFindings: offset => {

@@ -97,6 +97,11 @@ export interface FoldingFacts {
    */
   readonly cause?: string | undefined
   readonly root?: SharedRoot
+  /**
+   * Set by `markChoice` on an info about a value that may be meant. Once a committed file has the same `values` for
+   * `key`, an editor shows only a hint.
+   */
+  readonly choice?: { readonly key: string; readonly values: string }
   /** The nodes that share a difference, of which only the first is marked. A suppression on any of them covers it. */
   readonly sharedBy?: readonly NodeLine[]
   /**

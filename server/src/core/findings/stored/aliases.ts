@@ -26,10 +26,15 @@ export function createAliases(
   }
 }
 
-/** In older baselines, hosts with seedless excerpts are separate clusters, each with its own finding. */
+/**
+ * In older baselines, hosts with seedless excerpts are separate clusters, each with its own finding. And a choice that
+ * is now on the variables of several hosts was on one line of their template, under the name of one of them.
+ */
 function listFormerGroups(group: FindingGroup, { listOwners }: EntityResolver): readonly FindingGroup[] {
-  const separate = group.occurrences.filter(({ entities }) =>
-    entities.some(entity => entity.kind === 'setting' && listOwners(entity.owner).some(isSeedlessExcerpt)),
+  const separate = group.occurrences.filter(
+    ({ entities, choice, formerSpan }) =>
+      (choice && formerSpan) ||
+      entities.some(entity => entity.kind === 'setting' && listOwners(entity.owner).some(isSeedlessExcerpt)),
   )
   return [group, ...separate.map(finding => ({ occurrences: [finding] as const, sharedEntity: undefined }))]
 }

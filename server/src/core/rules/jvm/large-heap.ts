@@ -3,6 +3,7 @@ import { text } from '../../format/text.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { getHeap } from '../../model/node/heap.ts'
 import { defineRule } from '../rule.ts'
+import { heapKey, markChoice } from '../shared/choices.ts'
 import { nameNode } from '../shared/node-messages.ts'
 import { createHeapFixes, hasConcurrentCollector } from './heap-fixes.ts'
 import { largeHeapBytes } from './heap-thresholds.ts'
@@ -21,6 +22,7 @@ export default defineRule({
   remedy: joinSentences(
     'Set the heap size to between 8 and 16 GiB, and leave the remaining memory to the page cache.',
     'With G1, use up to 31 GiB if measurements show that you need it.',
+    'Then say so in a comment and commit the line, and the editor shows only a hint.',
   ),
   sources: [
     'Apache Cassandra documentation: Hardware choices, Memory',
@@ -44,7 +46,7 @@ export default defineRule({
     if (maxBytes.kind !== 'known' || maxBytes.value <= largeHeapBytes) return
     if (hasConcurrentCollector(node)) return
     yield {
-      span: maxBytes.span ?? node.span,
+      ...markChoice(maxBytes.span ?? node.span, heapKey, maxBytes.value),
       headline: `With a heap of ${formatBytes(maxBytes.value)}, a full GC may get a node marked down`,
       detail: text`It may pause ${nameNode(node)} for longer than the other nodes wait.`,
       help: 'Use a heap of 8 to 16 GiB',

@@ -75,7 +75,7 @@ function listFaultyLines({ span, entities, relatedEntities }: RawFinding): reado
 }
 
 /** These rules say only that hosts differ, and not which value is wrong. */
-const isDrift = ({ rule, severity }: RawFinding): boolean =>
+export const isDrift = ({ rule, severity }: RawFinding): boolean =>
   severity !== 'error' && (rule.startsWith('drift/') || hasTrait(rule, 'only-compares'))
 
 /**

@@ -48,6 +48,13 @@ function findEntryLines({ file, start, end }: Span): { readonly first: number; r
   const startsWith = (index: number, key: string) => getLineText(file, index).trimStart().startsWith(key)
   // In Kubernetes, a variable has its name on one line and its value on the next.
   if (startsWith(line, 'value:')) return { first: line - 1, last }
+  // The two sizes of a heap are one value.
+  if (startsWith(line, '-Xmx') && startsWith(line - 1, '-Xms')) return { first: line - 1, last }
+  // So are the directories of a list.
+  if (startsWith(line, '- /')) {
+    const key = [1, 2, 3, 4, 5, 6, 7, 8].map(distance => line - distance).find(index => !startsWith(index, '- /'))
+    return { first: Math.max(0, key ?? line), last }
+  }
   // The seeds are the only value of their provider.
   const provider = [3, 4, 5].map(distance => line - distance).find(index => startsWith(index, 'seed_provider:'))
   return { first: startsWith(line, '- seeds:') ? (provider ?? line) : line, last }

@@ -12,7 +12,7 @@ import type { Node } from '../../../model/node/node.ts'
 import type { LoneLine } from '../../../rules/drift/odd-one-out.ts'
 import { deleteLines, insertLineAbove, insertLinesBelow, replaceSpan } from '../../../rules/shared/line-edits.ts'
 import { baseName } from '../../../source/source-file.ts'
-import { createSpan, getSpanText, toAnchorSpan } from '../../../source/span.ts'
+import { createSpan, getSpanText, type Span, toAnchorSpan } from '../../../source/span.ts'
 import type { TextEdit } from '../../../source/text-edit.ts'
 import { computeEditDistance } from '../../../strings/closest-name.ts'
 import { javaOptionTakesArgument } from '../../../validation/java/java-option.ts'
@@ -25,14 +25,14 @@ interface Option extends JvmFlag {
 }
 
 /** These must differ, or are only for a node that joins or replaces another. */
-const omittedPattern = /^-D.{0,100}(?:host|address|token|bootstrap)/i
+export const omittedFlagPattern = /^-D.{0,100}(?:host|address|token|bootstrap)/i
 
 /** By name and Java version. Java takes the last of equal names. */
 function readOptions(node: Node): ReadonlyMap<string, Option> {
   const { flags } = getJvmFacts(node)
   const options = new Map<string, Option>()
   for (const [index, flag] of flags.entries()) {
-    if (!flag.unconditional || flag.placeholder || !flag.text.startsWith('-') || omittedPattern.test(flag.text))
+    if (!flag.unconditional || flag.placeholder || !flag.text.startsWith('-') || omittedFlagPattern.test(flag.text))
       continue
 
     // `--add-opens` may be repeated, so its argument is a part of its name.
@@ -133,6 +133,9 @@ function isMistyped(own: Option, theirs: Option): boolean {
   return !/^\d/.test(own.value) && isSlip(own.value, theirs.value)
 }
 
+const isPlain = (name: string): boolean =>
+  name.startsWith('--') || (!getJavaOptionNeed(name).unsafe && !mentionsProtection(name))
+
 function describeDifference({ node, model, own, theirs }: Difference, read: ReadOptions): LoneLine | undefined {
   const { name } = (theirs ?? own)!
   const isMistake = own && theirs && isMistyped(own, theirs)
@@ -141,7 +144,6 @@ function describeDifference({ node, model, own, theirs }: Difference, read: Read
   if (!theirs && isListedJavaOption(name)) return undefined
 
   const gap = own ? undefined : locateGap(read(node), read(model), theirs!)
-  const isPlain = name.startsWith('--') || (!getJavaOptionNeed(name).unsafe && !mentionsProtection(name))
   const former = {
     rule: 'drift/differs-in-datacenter',
     entity: nodeSettingEntity(node, 'JVM flags'),
@@ -157,18 +159,34 @@ function describeDifference({ node, model, own, theirs }: Difference, read: Read
     witness: theirs?.span,
     isMistake,
     isHidden: isHidden(own, node) || isHidden(theirs, model),
-    edit: isPlain || isMistake ? (gap?.edit ?? (own && editOption(own, theirs))) : undefined,
+    edit: isPlain(name) || isMistake ? (gap?.edit ?? (own && editOption(own, theirs))) : undefined,
     formerFindings: name.startsWith('-XX:') ? [former] : [],
   }
 }
 
 function editOption({ name, span, text }: Option, theirs: Option | undefined): TextEdit | undefined {
   if (theirs) return getSpanText(span) === text ? replaceSpan(span, theirs.text) : undefined
+  return isTuning(name) ? deleteOption(span, text) : undefined
+}
 
-  // Only a line of tuning is removed. An agent or a property may do anything.
+/** Only a line of tuning is removed. An agent or a property may do anything. */
+const isTuning = (name: string): boolean => name.startsWith('-XX:') && !/Unlock|OutOfMemory|Disable/.test(name)
+
+function deleteOption(span: Span, text: string): TextEdit | undefined {
   const removal = deleteLines(span)
-  const isTuning = name.startsWith('-XX:') && !/Unlock|OutOfMemory|Disable/.test(name)
-  return isTuning && getSpanText(removal.span).trim() === text ? removal : undefined
+  return getSpanText(removal.span).trim() === text ? removal : undefined
+}
+
+/** Gives a flag, or the variable of a heap size, its `committed` text back, on the conditions of a lone line. */
+export function restoreFlag(name: string, own: Span, committed: Span | undefined): TextEdit | undefined {
+  const text = getSpanText(own)
+  if (!committed) return isTuning(name) || name.startsWith('-Xm') ? deleteOption(own, text) : undefined
+
+  // A heap may have moved from a flag to a variable, and another path may have files.
+  const old = getSpanText(committed)
+  const isSameForm = text.startsWith('-') === old.startsWith('-')
+  const dropsPath = text.includes('/') && !isSlip(text, old)
+  return isPlain(name) && isSameForm && !dropsPath ? replaceSpan(own, old) : undefined
 }
 
 /** Finds the place for a missing flag: after the one that precedes it on the model, or else before the next. */

@@ -1,0 +1,141 @@
+/** Lists the values that an edit gives a node, in the lines on which nodes may differ by choice. */
+
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+import { collectJvmOptions, listJvmOptionChanges } from '../../changes/option-changes.ts'
+import { listSettingChanges } from '../../changes/setting-changes.ts'
+import { type Entity, nodeSettingEntity, settingEntity } from '../../model/entity.ts'
+import { mayShow } from '../../model/node/may-show.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getSetting } from '../../model/node/setting.ts'
+import { heapKey } from '../../rules/shared/choices.ts'
+import { replaceSpan } from '../../rules/shared/line-edits.ts'
+import { knownValue } from '../../source/fact.ts'
+import { baseName } from '../../source/source-file.ts'
+import { getSpanText, type Span } from '../../source/span.ts'
+import type { TextEdit } from '../../source/text-edit.ts'
+import { omittedFlagPattern, restoreFlag } from '../../workspace/causes/lone-lines/lone-flags.ts'
+import {
+  findEntry,
+  isComparedSetting,
+  mayShowEntry,
+  restoreSetting,
+} from '../../workspace/causes/lone-lines/lone-settings.ts'
+
+export interface EditedValue {
+  readonly pair: BeforeAfter<Node>
+  /** Equal for the same line of different nodes. */
+  readonly id: string
+  /** As `choice.key` of a finding has it. */
+  readonly key: string
+  readonly entity: Entity
+  /** Both may be shown. `before` is undefined if the node had no value. */
+  readonly before: string | undefined
+  readonly after: string
+  readonly span: Span
+  readonly otherSpans?: readonly Span[]
+  readonly committedSpan: Span | undefined
+  /** Returns equal texts for nodes that have equal values. */
+  readonly read: (node: Node) => string | undefined
+  /** Returns no edits if restoring the committed value may do harm. */
+  readonly restore: () => readonly TextEdit[]
+}
+
+export const listEditedValues = (pair: BeforeAfter<Node>): readonly EditedValue[] =>
+  pair.before === pair.after ? [] : [...listSettings(pair), ...listFlags(pair), ...listMtus(pair)]
+
+function listSettings(pair: BeforeAfter<Node>): readonly EditedValue[] {
+  return listSettingChanges(pair).flatMap(({ name, before, after, side }): EditedValue | [] => {
+    const path = name.split('.')
+    const [committedSpan, span] = [pair.before, pair.after].map(node => findEntry(node, path)?.value?.span)
+    if (side === 'before' || !span || after === undefined || !isComparedSetting(path[0]!)) return []
+    if (!mayShowEntry(pair.before, path) || !mayShowEntry(pair.after, path)) return []
+
+    return {
+      pair,
+      id: name,
+      key: name,
+      entity: nodeSettingEntity(pair.after, name),
+      before,
+      after,
+      span,
+      committedSpan,
+      read: node => JSON.stringify(knownValue(getSetting(node, name))),
+      restore: () => [restoreSetting(pair.after, pair.before, path) ?? []].flat(),
+    }
+  })
+}
+
+/** The key of a change names the Java version too, if its file is for one. */
+const getName = (key: string): string => key.split(' ')[0]!
+
+function listFlags(pair: BeforeAfter<Node>): readonly EditedValue[] {
+  const changes = listJvmOptionChanges(pair).filter(
+    ({ key, side }) => side === 'after' && !omittedFlagPattern.test(key),
+  )
+  const findSpan = (node: Node, key: string) => collectJvmOptions(node).get(key)?.span
+
+  // The other sizes of a heap change with its maximum, and go back with it.
+  const sizes = changes.some(({ key }) => key === '-Xmx') ? changes.filter(({ key }) => key.startsWith('-Xm')) : []
+
+  return changes.flatMap((change): EditedValue | [] => {
+    const { key: id, before, after } = change
+    const span = findSpan(pair.after, id)
+    const isHeap = id === '-Xmx'
+
+    // A value that `mayShow` refuses is undefined here.
+    if (after === undefined || !span || (!isHeap && sizes.includes(change))) return []
+
+    const restore = () => {
+      const edits = (isHeap ? sizes : [change]).map(({ key }) =>
+        restoreFlag(getName(key), findSpan(pair.after, key)!, findSpan(pair.before, key)),
+      )
+      return edits.every(edit => edit !== undefined) ? edits : []
+    }
+    const name = getName(id)
+    return {
+      pair,
+      id,
+      key: isHeap ? heapKey : name,
+      entity: settingEntity(pair.after, name),
+      before,
+      after,
+      span,
+      otherSpans: isHeap ? sizes.map(size => size.span) : [],
+      committedSpan: findSpan(pair.before, id),
+      read: node => collectJvmOptions(node).get(id)?.normalized,
+      restore,
+    }
+  })
+}
+
+function listMtus(pair: BeforeAfter<Node>): readonly EditedValue[] {
+  return pair.after.wireguard.flatMap((file): EditedValue | [] => {
+    const name = baseName(file.file.path)
+    const findLine = ({ wireguard }: Node) =>
+      wireguard
+        .find(other => baseName(other.file.path) === name)
+        ?.interface.settings.findLast(({ key }) => key === 'MTU')
+
+    const [old, now] = [findLine(pair.before), findLine(pair.after)]
+    const isShown = [old, now].every(
+      line =>
+        line &&
+        !line.placeholder &&
+        mayShow({ place: 'wireguard', key: 'MTU', text: line.value, span: line.valueSpan }),
+    )
+    if (!old || !now || !isShown || now.empty || old.value === now.value) return []
+
+    return {
+      pair,
+      id: `MTU ${name}`,
+      key: 'MTU',
+      entity: settingEntity(file, 'MTU'),
+      before: old.value,
+      after: now.value,
+      span: now.valueSpan,
+      committedSpan: old.valueSpan,
+      read: node => findLine(node)?.value,
+      restore: () => [replaceSpan(now.valueSpan, getSpanText(old.valueSpan))],
+    }
+  })
+}
