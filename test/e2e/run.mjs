@@ -190,6 +190,7 @@ const scenarios = {
   queries: { write: writeQueryWorkspace, run: queries },
   'schema-typing': { ...(await loadSources('test/e2e/scenarios/schema-typing.ts')) },
   dependencies: { ...(await loadSources('test/e2e/scenarios/dependencies.ts')) },
+  choices: { ...(await loadSources('test/e2e/scenarios/choices.ts')) },
   'lost-site': { ...(await loadSources('test/e2e/scenarios/lost-site.ts')) },
   'committed-files': { ...(await loadSources('test/e2e/scenarios/committed-files.ts')) },
   'file-walk': { ...(await loadSources('test/e2e/scenarios/file-walk.ts')) },
