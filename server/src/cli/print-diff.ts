@@ -8,10 +8,12 @@
 
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import { findLineReplacements, type LineDiffHunk, splitLinesWithBreaks } from '../core/source/line-diff.ts'
+import { getLineStarts } from '../core/source/line-index.ts'
 import { containsSecret, redactLineInContext } from '../core/source/redact-secrets.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
+import { createSpan } from '../core/source/span.ts'
 import type { FixedFileChange } from '../core/workspace/mending/mend-cluster.ts'
-import { mayHoldUnrecognizedSecret } from '../core/workspace/quoted-lines.ts'
+import { mayHoldUnrecognizedSecret, writesHiddenValue } from '../core/workspace/quoted-lines.ts'
 import { publicKeyLinePattern } from './print-json.ts'
 
 const contextLines = 3
@@ -56,7 +58,14 @@ function buildHunks(file: SourceFile, after: readonly string[]): string[] {
       ...before.slice(from, to),
       ...after.slice(start, end).filter(line => !publicKeyLinePattern.test(line)),
     ])
-    if (changed.some(containsSecret))
+    const isHidden = ({ from, to, start, end }: LineDiffHunk) => {
+      const getOffset = (line: number) => getLineStarts(file)[line] ?? file.text.length
+      const span = createSpan(file, getOffset(from), getOffset(to))
+      return [before.slice(from, to), after.slice(start, end)].some(lines =>
+        writesHiddenValue({ span, newText: lines.join('') }),
+      )
+    }
+    if (changed.some(containsSecret) || group.some(isHidden))
       return `# line ${group[0]!.from + 1}: a change of a line with a secret is not shown\n`
 
     const hunkStart = group[0]!.from - countContext(group[0]!.from - 1, -1, contextLines)

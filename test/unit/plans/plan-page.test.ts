@@ -44,7 +44,7 @@ test('hides old and new secrets, but not placeholders', () => {
     'tls.keystore_password: •••• → ${KEYSTORE_PASSWORD}',
     'tls.truststore_password: •••• → ••••',
   ])
-  const diff = listLineChanges(before.text, after).map(formatEditChange).join('\n')
+  const diff = listLineChanges(before.path, before.text, after).map(formatEditChange).join('\n')
   expect(diff).toContain('${KEYSTORE_PASSWORD}')
   expect(diff).not.toMatch(/hunter2|words|swordfish/)
 })

@@ -1,8 +1,9 @@
 /** Describes the edits that a step makes to workspace files. */
 
 import { groupBy } from '../collections/group-by.ts'
+import { unique } from '../collections/lists.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { getNodeFilePaths, indexNodesByFile } from '../model/node/node.ts'
+import { getNodeFilePaths, indexNodesByFile, type Node } from '../model/node/node.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { getSpanText } from '../source/span.ts'
 import { formatSourceLocation } from './deployed/platform.ts'
@@ -36,7 +37,7 @@ function describeEditedFiles(files: readonly PlannedFileChange[], { snapshot, cl
     const parsed = snapshot.parsed.get(path)
     const hasKeys = parsed?.kind === 'foretell-yaml' || (parsed?.kind === 'cassandra-yaml' && !parsed.template)
     const keyChanges = hasKeys ? listKeyChanges(before!, text!) : []
-    return { group, changes: keyChanges.length > 0 ? keyChanges : listLineChanges(before!.text, text!) }
+    return { group, changes: keyChanges.length > 0 ? keyChanges : listLineChanges(path, before!.text, text!) }
   })
   return [...groupBy(described, ({ changes }) => JSON.stringify(changes)).values()].map(equal => ({
     where: `In ${formatFiles(
@@ -63,8 +64,9 @@ function formatFiles(files: readonly PlannedFileChange[], { nodes }: Cluster): s
 /** Describes a new file by how it differs from the most similar file of an existing node. */
 function describeNewFile({ path, text = '' }: PlannedFileChange, before: PlanClusterState, after: PlanClusterState) {
   const kind = after.snapshot.parsed.get(path)?.kind
-  if (kind === 'wireguard') return { where: `Create ${path}:`, changes: summarizeWireGuardFile(text) }
-  const lines = redactLines(text.split('\n'))
+  if (kind === 'wireguard')
+    return { where: `Create ${path}:`, changes: summarizeWireGuardFile(text, before.cluster.nodes) }
+  const lines = redactLines({ path, text })
   if (kind === 'cql') return { where: `Create ${path}:`, changes: toLines(lines), migrationPath: path }
   const [closest] = before.cluster.datacenters
     .flatMap(({ nodes }) => nodes.slice(0, 1).flatMap(node => [...getNodeFilePaths(node)]))
@@ -72,7 +74,7 @@ function describeNewFile({ path, text = '' }: PlannedFileChange, before: PlanClu
     .filter(parsed => parsed.kind === kind && kind !== 'rackdc')
     .map(({ file }) => ({
       file,
-      changes: kind === 'cassandra-yaml' ? listKeyChanges(file, text) : listLineChanges(file.text, text),
+      changes: kind === 'cassandra-yaml' ? listKeyChanges(file, text) : listLineChanges(path, file.text, text),
     }))
     .sort((a, b) => a.changes.length - b.changes.length)
   if (!closest)
@@ -84,11 +86,21 @@ function describeNewFile({ path, text = '' }: PlannedFileChange, before: PlanClu
 const isNotComment = (line: string) => !line.startsWith('#')
 
 /** Shows the [Interface] section, and counts the peers, which are the same as in the files of the other hosts. */
-export function summarizeWireGuardFile(text: string): readonly EditChange[] {
+export function summarizeWireGuardFile(text: string, nodes: readonly Node[]): readonly EditChange[] {
   const [section = '', ...peers] = text.split('[Peer]')
   const note = `# and a [Peer] section for each of the ${peers.length} other hosts, as in their files`
-  const lines = redactLines(section.split('\n')).filter(isNotComment)
-  const hidden = '# Copy the text that is hidden here (•••) from the file of an existing host'
-  const hasHiddenHook = lines.some(line => line.includes('•') && !line.startsWith('PrivateKey'))
-  return toLines([...lines, ...(hasHiddenHook ? [hidden] : []), ...(peers.length > 0 ? [note] : [])])
+  const lines = redactLines({ path: 'wg0.conf', text: section }).filter(isNotComment)
+  const settings = nodes.flatMap(({ wireguard }) => wireguard).flatMap(file => file.interface.settings)
+
+  // These lines are to be copied into a file, so none may have a mask.
+  const pointed = lines.map(line => {
+    if (!line.includes('•')) return line
+    const key = line.split('=')[0]!.trim()
+    const alike = settings.filter(setting => setting.key === key)
+    const model = alike.find(({ lineSpan }) => section.includes(getSpanText(lineSpan))) ?? alike[0]
+    if (key === 'PrivateKey') return '# Keep the PrivateKey line that this file has'
+    const place = model ? formatSourceLocation(model.lineSpan) : 'the file of an existing host'
+    return `# Copy each ${key} line as in ${place}, with the name and address of this host`
+  })
+  return toLines([...unique(pointed), ...(peers.length > 0 ? [note] : [])])
 }

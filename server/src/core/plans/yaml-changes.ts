@@ -1,6 +1,7 @@
 /** Compares two YAML texts key by key, so that an edit can be shown as `key: old → new`. */
 
 import { unique } from '../collections/lists.ts'
+import { hasHiddenValue } from '../model/node/hidden-values.ts'
 import { isSecretValue } from '../source/redact-secrets.ts'
 import { isDeploymentDefault } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
@@ -67,10 +68,10 @@ export function describeYamlChange(
   { name, from, to }: YamlChange,
   label = name,
 ): Extract<EditChange, { kind: 'value' }> {
-  const formatValue = ({ text }: YamlValue) => {
+  const formatValue = ({ text, span }: YamlValue) => {
     if (isPlaceholder(text)) return text
     const line = text.trim().replace(/\s+/g, ' ')
-    return isSecretValue(name, line) ? '••••' : line || '""'
+    return isSecretValue(name, line) || hasHiddenValue(span) ? '••••' : line || '""'
   }
   const oldValue = from && `${formatValue(from)}${isDeploymentDefault(from.span) ? ' (default)' : ''}`
   return { kind: 'value', key: label, from: oldValue, to: to && formatValue(to) }

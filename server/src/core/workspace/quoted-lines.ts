@@ -7,9 +7,12 @@
  */
 
 import { memoize } from '../cache/memoize.ts'
+import { hasHiddenValue, maskHiddenValues } from '../model/node/hidden-values.ts'
+import { maskMachineMade } from '../model/node/machine-made.ts'
 import { redactConfigLine } from '../project-config/config-secrets.ts'
 import { getLineStarts, getLineText } from '../source/line-index.ts'
 import {
+  containsSecret,
   isHarmlessValue,
   maskSecret,
   redactLine,
@@ -17,7 +20,8 @@ import {
   redactSetting,
 } from '../source/redact-secrets.ts'
 import type { SourceFile } from '../source/source-file.ts'
-import { getSpanText } from '../source/span.ts'
+import { createSpan, getSpanText } from '../source/span.ts'
+import type { TextEdit } from '../source/text-edit.ts'
 import { mayDeclareNodes } from '../syntax/deployment-candidates.ts'
 import { detectFileKindByName, isSchemaCandidate } from '../syntax/file-kind.ts'
 import { recognizeSavedOutput } from '../syntax/saved-output/recognize.ts'
@@ -67,11 +71,28 @@ export function redactQuotedLine(file: SourceFile, line: number, subject?: LineR
   if (classifyFile(file) === 'output') return maskSavedSecrets(file, line, redacted)
   if (classifyFile(file) === 'code') return maskOtherLiterals(file, line, subject)
   if (classifyFile(file) === 'cql') return maskQueryValues(file, line, redacted)
-  if (classifyFile(file) !== 'variables') return redactSetting(redacted)
-  if (subject)
-    return maskOtherArguments(file, line, maskOtherValues(maskQueryValues(file, line, redacted), subject), subject)
+
+  const hidden = maskLine(file, line)
+  const byName =
+    classifyFile(file) === 'variables' ? maskVariables(file, line, redacted, subject) : redactSetting(redacted)
+  return byName.replace(/./gs, (character, index) => (hidden[index] === '•' ? '•' : character))
+}
+
+/** An edit cannot be printed with a mask, which would then reach a file. */
+export const writesHiddenValue = ({ span, newText }: TextEdit): boolean => hasHiddenValue(span, newText)
+
+function maskLine(file: SourceFile, line: number): string {
+  const start = getLineStarts(file)[line] ?? 0
+  return maskHiddenValues(createSpan(file, start, start + getLineText(file, line).length))
+}
+
+function maskVariables(file: SourceFile, line: number, redacted: string, subject: LineRange | undefined): string {
+  if (subject) {
+    const masked = maskOtherValues(maskQueryValues(file, line, redacted), subject)
+    return maskMachineMade(maskOtherArguments(file, line, masked, subject))
+  }
   const valueStart = /^[\s-]*(?:["']?[\w.-]+["']?[:=])?/.exec(redacted)![0].length
-  return redacted.slice(0, valueStart) + maskSecret(redacted.slice(valueStart))
+  return maskMachineMade(redacted.slice(0, valueStart)) + maskSecret(redacted.slice(valueStart))
 }
 
 const listTokens = memoize(({ path, text }: SourceFile) => tokenizeSourceCode(text, detectProgrammingLanguage(path)!))
@@ -168,13 +189,28 @@ function maskOtherValues(text: string, subject: LineRange): string {
 const schemaOptionPattern =
   /\b(?:replication|class|compaction|compression|caching|speculative_retry)\b|' ?: ?'?\d{1,3}\b/i
 
+/** The file of an application has the settings of all its libraries, and Foretell knows only those of the driver. */
+function isForeignClientLine({ path, text: all }: SourceFile, text: string): boolean {
+  const [, key = '', value = ''] = /^([\w.-]{1,200}) {0,40}[=:] {0,40}(.{1,4000})/.exec(text) ?? []
+  const isKnown = /contact-point|datacenter|consistency|keyspace|class|timeout|version/.test(key)
+  return (
+    path.endsWith('.conf') &&
+    !isKnown &&
+    !/^[{[]$/.test(value) &&
+    !isHarmlessValue(value) &&
+    !all.includes('[Interface]') &&
+    !all.includes('[Peer]')
+  )
+}
+
 /** Checks whether a line that no finding is about may hold a secret that `redactLineInContext` would not recognize. */
 export function mayHoldUnrecognizedSecret(file: SourceFile, line: number): boolean {
   const text = getLineText(file, line).trim()
   if (isProjectConfig(file)) return redactConfigLine(file, line).trim() !== redactLine(text)
+  if (maskLine(file, line) !== getLineText(file, line) && !containsSecret(text)) return true
   switch (classifyFile(file)) {
     case 'fixed-keys':
-      return redactSetting(text) !== redactLine(text)
+      return redactSetting(text) !== redactLine(text) || isForeignClientLine(file, text)
     case 'code':
       return maskOtherLiterals(file, line, undefined) !== getLineText(file, line)
     case 'output':

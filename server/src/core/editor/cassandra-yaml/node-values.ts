@@ -18,6 +18,7 @@ import { msg } from '../../format/message-template.ts'
 import { formatList, pluralize } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
+import { hideSettingParts } from '../../model/node/may-show.ts'
 import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
 import type { Fact } from '../../source/fact.ts'
@@ -174,7 +175,8 @@ function describeOtherNodeValues(query: SettingQuery, cluster: Cluster): string 
 function formatValueOnNode(node: Node, { name, format }: SettingQuery): string | undefined {
   const fact = getSetting(node, name)
   if (fact.kind === 'absent') return 'not set'
-  return fact.kind === 'known' ? format(fact.value) : undefined
+  const value = fact.kind === 'known' ? hideSettingParts(node, name, fact.value) : '…'
+  return value === '…' ? undefined : format(value)
 }
 
 /** Counts the seeds of a file by datacenter. */

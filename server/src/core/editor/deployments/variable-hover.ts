@@ -8,10 +8,11 @@ import { unique } from '../../collections/lists.ts'
 import { listImageVariables } from '../../deployments/image/image-variables.ts'
 import { escapeMarkdownText, formatCodeSpan } from '../../format/escape.ts'
 import { formatList } from '../../format/text-format.ts'
+import { maskHiddenValues } from '../../model/node/hidden-values.ts'
 import { locationSourceBySnitch } from '../../model/node/location.ts'
 import { getNodeFilePaths, type Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
-import { getLineText, offsetToPosition } from '../../source/line-index.ts'
+import { findLineAt } from '../../source/line-index.ts'
 import { redactLine } from '../../source/redact-secrets.ts'
 import { findDerivedOffsets, isRendered, isRenderedFrom, type RenderedFile } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -98,7 +99,12 @@ function listRenderedFiles({ findFile }: Snapshot, node: Node): readonly Rendere
 
 function listRenderedLines(rendered: RenderedFile, value: Span): readonly string[] {
   if (!isRenderedFrom(rendered, value.file)) return []
-  return findDerivedOffsets(rendered, value).map(offset =>
-    redactLine(getLineText(rendered, offsetToPosition(rendered, offset).line).trim().replace(/^- /, '')),
-  )
+  return findDerivedOffsets(rendered, value).map(offset => {
+    const { start, end } = findLineAt(rendered, offset)
+    return redactLine(
+      maskHiddenValues(createSpan(rendered, start, end))
+        .trim()
+        .replace(/^- /, ''),
+    )
+  })
 }

@@ -10,6 +10,7 @@ import { getYamlEntryTable, type YamlEntry, type YamlKeyIndex } from '../../synt
 import { findSettingLoadErrors } from '../../validation/cassandra-yaml/load/load-settings.ts'
 import { findDefaultSettingClass } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 import { findRawDefault } from '../../validation/cassandra-yaml/settings/raw-setting.ts'
+import { hasHiddenValue } from './hidden-values.ts'
 import type { Node } from './node.ts'
 import { getClassSetting, getSetting } from './setting.ts'
 import { groupNodesByValue, type NodeValueGroup, type NodeWithValue } from './value-groups.ts'
@@ -121,7 +122,7 @@ export function formatNodeSettingValue({ node, span }: NodeWithValue, name: stri
     ? getSpanText(span).trim()
     : (findDefaultSettingClass(name) ?? findRawDefault(node.version.series, name))
   const isShort = text !== undefined && text.length <= 60
-  if (span) return isShort && text !== '' && !text.includes('\n') ? text : 'another value'
+  if (span) return isShort && text !== '' && !text.includes('\n') && !hasHiddenValue(span) ? text : 'another value'
   return isShort ? `${text} (the default)` : 'not set'
 }
 

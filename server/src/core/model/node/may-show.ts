@@ -11,6 +11,7 @@ import { isListedJavaOption } from '../../catalog/setting-needs.ts'
 import { getSettingsCatalog, listSeriesWithSetting } from '../../catalog/settings-catalog.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import { wireguardKeyDocs } from '../../catalog/wireguard-keys-prose.ts'
+import { unique } from '../../collections/lists.ts'
 import { isHarmlessValue, isSecretValue } from '../../source/redact-secrets.ts'
 import type { Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
@@ -69,9 +70,6 @@ export function hideSettingParts(node: Node, key: string, value: SettingValue, o
 
 /** Checks that a program defines the key, and that its value is no free text such as a command. */
 function isKnownPlace({ place, key, text, isQuoted }: PlacedValue): boolean {
-  const takesNoCommand = (name: string, known: Iterable<string>) =>
-    !/^(?:archive_command|parameters|(?:Pre|Post)(?:Up|Down)|On[A-Z].*)?$/.test(findClosestName(name, known) ?? '')
-
   switch (place) {
     case 'wireguard':
       if (keyFilePattern.test(text)) return true
@@ -97,6 +95,12 @@ function isKnownPlace({ place, key, text, isQuoted }: PlacedValue): boolean {
   }
 }
 
+/** A slip in the key changes nothing. */
+function takesNoCommand(key: string, known: readonly string[]): boolean {
+  const name = known.includes(key) ? key : findClosestName(key, known)
+  return name !== undefined && !/^(?:archive_command$|parameters$|(?:Pre|Post)(?:Up|Down)$|On[A-Z])/.test(name)
+}
+
 /** The properties of Java and Cassandra themselves. */
 const ownPropertyPattern = /^-D(?:cassandra|javax?|jdk|sun|com\.sun)\./
 
@@ -106,9 +110,9 @@ const keyFilePattern = /^(?:private|preshared)-key [\w./%@-]{1,200};?$/
 const quantityPattern = /^["']?\d{1,12} ?(?:[nuµm]?s|[mhd]|(?:[KMG]i)?B(?:\/s)?)["']?$/i
 
 /** Lists the keys of all versions, at any depth. */
-const listSettingNames = lazy((): ReadonlySet<string> => {
+const listSettingNames = lazy((): readonly string[] => {
   const classes = allVersionSeries.flatMap(series => Object.values(getSettingsCatalog(series).classes))
   const names = classes.flatMap(({ properties, replaced }) => Object.keys({ ...properties, ...replaced }))
   // A misplaced `seeds` is still a list of seeds. The others are in maps, for which no class has a property.
-  return new Set([...names, 'seeds', 'heartbeat_file', 'ownership_filename', 'excluded_tables'])
+  return unique([...names, 'seeds', 'heartbeat_file', 'ownership_filename', 'excluded_tables'])
 })

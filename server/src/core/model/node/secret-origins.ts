@@ -35,7 +35,7 @@ const listSecretSources = memoize((file: SourceFile): ReadonlySet<string> => {
   return new Set(keys.filter(key => !declared.includes(key)))
 })
 
-function isInSecretStore({ file: { path, text }, start }: Span): boolean {
+export function isInSecretStore({ file: { path, text }, start }: Span): boolean {
   if (/(?:^|[._-])(?:vault|secrets?)(?:[._-]|$)/i.test(baseName(path))) return true
   const end = text.indexOf('\n---', start)
   return /^kind: {1,9}Secret\b/m.test(text.slice(text.lastIndexOf('\n---', start) + 1, end < 0 ? undefined : end))

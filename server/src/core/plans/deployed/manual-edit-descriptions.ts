@@ -119,7 +119,8 @@ function describeTextEdits(edits: readonly PendingEdit[], { nodes }: Cluster) {
     const variables = node && path.endsWith('rackdc.properties') ? formatLocationVariables(node, text) : []
     if (variables.length > 0)
       return { host: node!.name, isSchema: false, name: 'the environment', sources: [], changes: toLines(variables) }
-    const changes = before || node ? listLineChanges(before?.text ?? '', text) : summarizeWireGuardFile(text)
+    const changes =
+      before || node ? listLineChanges(path, before?.text ?? '', text) : summarizeWireGuardFile(text, nodes)
     const host = node?.name ?? baseName(dirName(path))
     return { host, isSchema: path.endsWith('.cql'), name: baseName(path), sources, changes }
   })

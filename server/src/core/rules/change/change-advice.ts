@@ -2,6 +2,7 @@
 
 import type { PlanLink } from '../../format/plan-link.ts'
 import { capitalizeText, namePlanLink, type Text, text } from '../../format/text.ts'
+import { hasHiddenValue } from '../../model/node/hidden-values.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getRawNodeSetting, getSetting } from '../../model/node/setting.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
@@ -10,14 +11,14 @@ import { nameNode } from '../shared/node-messages.ts'
 
 /**
  * Creates a fix that replaces the text at `span` with the text at `previousSpan`. `subject` names the value in the
- * title, such as `the seed list`. Returns no fix if either span is missing.
+ * title, such as `the seed list`. Returns no fix if either span is missing, or the old value is hidden.
  */
 export function createRevertFixes(
   subject: string,
   span: Span | undefined,
   previousSpan: Span | undefined,
 ): readonly Fix[] {
-  if (!span || !previousSpan) return []
+  if (!span || !previousSpan || hasHiddenValue(previousSpan)) return []
   const newText = getSpanText(previousSpan)
   const title = `Change ${subject} back to ${newText.length > 40 ? 'its old value' : newText}`
   return [{ title, safe: false, edits: [{ span, newText }] }]

@@ -2,6 +2,7 @@
 
 import { findStorageChange } from '../../changes/deployment/storage-changes.ts'
 import { listAbandonedDirectories } from '../../changes/setting-actions.ts'
+import { isWithheld } from '../../changes/setting-changes.ts'
 import { bulletList, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -59,9 +60,11 @@ data_file_directories: [/srv/a, /srv/b]
         const abandoned = listAbandonedDirectories(pair, name)
         // `change/storage-replaced` reports a new volume.
         if (abandoned.length === 0 || findStorageChange(pair)) continue
+
+        const place = isWithheld(pair, name) ? 'its old directory' : abandoned
         yield {
           span: getSettingSpan(pair.after, name),
-          headline: text`${describeNodeCapitalized(pair.after)} will no longer use the files in ${abandoned} (${name})`,
+          headline: text`${describeNodeCapitalized(pair.after)} will no longer use the files in ${place} (${name})`,
           detail: consequences[name],
           help: 'Run `nodetool drain`, stop the node, and move the files to the new directory before you start it',
           entities: [nodeSettingEntity(pair.after, name)],

@@ -1,0 +1,157 @@
+/**
+ * Masks the values in a file's text that `mayShow` refuses. It reads lines and not the syntax tree, because the lines
+ * that get quoted are often those that cannot be parsed.
+ */
+
+import { memoize } from '../../cache/memoize.ts'
+import { sliceText } from '../../source/file-interner.ts'
+import { findLineAt } from '../../source/line-index.ts'
+import { maskSecret } from '../../source/redact-secrets.ts'
+import { isRendered } from '../../source/rendered-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
+import { detectFileKindByName } from '../../syntax/file-kind.ts'
+import { detectNodeFileByContent } from '../../syntax/node-file-detection.ts'
+import { looksLikeCassandraYaml } from '../../syntax/yaml/cassandra-yaml-detection.ts'
+import { maskMachineMade } from './machine-made.ts'
+import { mayShow, type PlacedValue } from './may-show.ts'
+import { isInSecretStore } from './secret-origins.ts'
+
+/** A value at its offset in a line. */
+interface LineValue extends Pick<PlacedValue, 'place' | 'key' | 'text'> {
+  readonly start: number
+}
+
+const findPlace = memoize((file: SourceFile): PlacedValue['place'] | undefined => {
+  const kind = detectFileKindByName(file.path) ?? detectNodeFileByContent(file)
+  if (kind === 'cassandra-yaml') return isRendered(file) || looksLikeCassandraYaml(file) ? 'setting' : undefined
+  if (kind === 'wireguard') return /^ {0,9}\[(?:Interface|Peer)/im.test(file.text) ? kind : undefined
+  if (kind === 'jvm-options' || kind === 'cassandra-env') return 'java-option'
+  return kind === 'rackdc' ? kind : undefined
+})
+
+/** Returns the text of a span, or the text that an edit puts there, with dots for what is hidden. */
+export function maskHiddenValues(span: Span, newText?: string): string {
+  const { file } = span
+  const text = newText ?? getSpanText(span)
+  const [start, end] = [findLineAt(file, span.start).start, findLineAt(file, span.end).end]
+  const head = sliceText(file, start, span.start)
+
+  let above = sliceText(file, Math.max(0, start - maxKeyDistance), start)
+  let masked = ''
+  for (const line of (head + text + sliceText(file, span.end, end)).split(/(?<=\n)/)) {
+    if (masked.length >= head.length + text.length) break
+    masked += maskLine(line, above, createSpan(file, start + masked.length, span.end), newText === undefined)
+    above = (above + line).slice(-maxKeyDistance)
+  }
+  return masked.slice(head.length, head.length + text.length)
+}
+
+/** Checks whether printing a span, or the text that an edit puts there, would show a hidden value. */
+export const hasHiddenValue = (span: Span, newText?: string): boolean =>
+  maskHiddenValues(span, newText) !== (newText ?? getSpanText(span))
+
+/** How many characters above a line are searched for the keys of its sections. */
+const maxKeyDistance = 8000
+
+/** Every answer is about these names. A public key is masked where it is quoted, and may be written by a fix. */
+const exemptPattern = /^[ \t]{0,99}(?:cluster_name|dc|dc_suffix|rack|PublicKey)[ \t]{0,99}[:=]/
+
+function maskLine(line: string, above: string, { file, start: offset }: Span, isWritten: boolean): string {
+  if (exemptPattern.test(line)) return line
+  const place = findPlace(file)
+  if (!place && !isRendered(file) && isInSecretStore(createSpan(file, offset, offset))) {
+    const [key = ''] = /^[\s-]{0,99}[\w.-]{1,200} ?[:=]/.exec(line) ?? []
+    return key + maskSecret(line.slice(key.length))
+  }
+
+  // Outside the values that are allowed, nothing is known about a word.
+  let masked = place ? maskMachineMade(line) : line
+  for (const value of [...listKeyedValues(line, above, place), ...listJavaOptions(line, file)]) {
+    const { start, text } = value
+    const span = isWritten ? createSpan(file, offset + start, offset + start + text.length) : undefined
+    const shown = mayShow({ ...value, span, isQuoted: true }) ? text : maskValue(text)
+    masked = masked.slice(0, start) + shown + masked.slice(start + text.length)
+  }
+  return masked
+}
+
+/** A hook keeps the file of its key, and a template its variables. */
+const maskValue = (text: string): string =>
+  text
+    .split(
+      /((?:wg set %i )?(?:private|preshared)-key \/[\w./%@-]{1,200}|\{\{ ?[\w.]{1,99} ?\}\}|\$\{[A-Z][A-Z\d_]{0,99}\})/,
+    )
+    .map((part, index) => (index % 2 === 1 ? part : maskSecret(part)))
+    .join('')
+
+const linePattern = /^([ \t#-]{0,99})(?:["']?([A-Za-z_][\w.-]{0,199})["']?( {0,40}[:=][ \t]{0,40}|[ \t]{1,40}(?=\S)))?/
+const flowPairPattern = /(\w{1,99})["']?: {1,40}("[^"]{0,4000}"|'[^']{0,4000}'|[^,{}[\]\r\n]{0,4000})/g
+const commandKeyPattern = /archive_command$|^(?:Pre|Post)(?:Up|Down)$/i
+
+function listKeyedValues(line: string, above: string, filePlace: PlacedValue['place'] | undefined): LineValue[] {
+  const [lead, indent = '', name, separator = ''] = linePattern.exec(line)!
+  const start = lead.length
+  const text = line.slice(start).trimEnd()
+  if (filePlace === 'java-option' || text.startsWith('{%')) return []
+
+  // A command is free text in any file, also if it is commented out or has lost its colon.
+  const isComment = indent.includes('#')
+  const isKey =
+    /[:=]/.test(separator) && (filePlace === 'wireguard' || filePlace === 'rackdc' || /: |:\t/.test(separator))
+  if (name && commandKeyPattern.test(name) && (!isComment || /[:=]/.test(separator)))
+    return [{ place: name.includes('_') ? 'setting' : 'wireguard', key: name, text, start }]
+  if (isComment) return []
+
+  const value = /^["']/.test(text) ? text : text.split(/[ \t]#/)[0]!.trimEnd()
+  if (filePlace && filePlace !== 'setting') return isKey ? [{ place: filePlace, key: name!, text: value, start }] : []
+
+  const sections = listSections(indent, above, filePlace)
+  return sections ? listSettingValues(line, value, isKey, sections) : []
+}
+
+/** `value` is what follows the first word of the line, without a comment. */
+function listSettingValues(line: string, value: string, isKey: boolean, sections: readonly string[]): LineValue[] {
+  const [{ length: start }, indent = '', name] = linePattern.exec(line)!
+  const toValue = (keys: readonly string[], text: string, start: number) =>
+    ({ place: 'setting', key: [...sections, ...keys].join('.'), text, start }) as const
+  if (/^\[? ?\{(?!\{)/.test(value))
+    return Array.from(value.matchAll(flowPairPattern), ({ 0: pair, 1: key, 2: inner, index }) => {
+      const parents = line.slice(0, start + index).includes('parameters') ? ['parameters'] : []
+      return toValue([...parents, key!], inner!, start + index + pair.length - inner!.length)
+    })
+
+  // A line without a key is an item or a continuation, unless it is a parameter that has lost its colon.
+  if (isKey || (name && sections.at(-1) === 'parameters')) return [toValue([name!], value, start)]
+  return sections.length > 0 ? [toValue([], line.slice(indent.length, start) + value, indent.length)] : []
+}
+
+/** Lists the keys that a line of cassandra.yaml is nested in. Returns undefined for other YAML. */
+function listSections(indent: string, above: string, place: 'setting' | undefined): readonly string[] | undefined {
+  const keys: string[] = []
+  let depth = indent.length
+  for (const line of depth > 0 ? above.split('\n').reverse() : []) {
+    const [, ownIndent = '', name, separator = ''] = linePattern.exec(line)!
+    if (name === undefined || !separator.includes(':') || ownIndent.includes('#') || ownIndent.length >= depth) continue
+
+    // An operator's resource and a ConfigMap embed the file.
+    if (/^cassandra[.-]?yaml$/i.test(name)) return keys
+    keys.unshift(name)
+    depth = ownIndent.length
+    if (depth === 0) break
+  }
+  return place && keys
+}
+
+/** The command of `-XX:OnError` goes on after a space. */
+const javaOptionPattern =
+  /(?<![\w-])(?:(-XX:On\w{1,99})=("?(?:(?! -[DX])[^"\r\n]){0,4000})|(-[A-Za-z][^\s="']{0,200})=("[^"\r\n]{0,4000}|'[^'\r\n]{0,4000}|[^\s"']{0,4000}))/g
+
+function listJavaOptions(line: string, { path }: SourceFile): LineValue[] {
+  // An option that has lost its dash is still one.
+  const lacksDash = /^[A-Za-z]/.test(line) && detectFileKindByName(path) === 'jvm-options'
+  return Array.from((lacksDash ? `-${line}` : line).matchAll(javaOptionPattern), match => {
+    const [key, text] = match[1] ? [match[1], match[2]!] : [match[3]!, match[4]!]
+    return { place: 'java-option', key, text, start: match.index + key.length + Number(!lacksDash) }
+  })
+}
