@@ -10,5 +10,5 @@ export function padHoverTables(hover: vscode.Hover | null | undefined): vscode.H
 /** A cell may still wrap after a comma and before a reason, because VS Code cuts off a table that is too wide. */
 const padRow = (line: string): string =>
   line.startsWith('| ') && !line.startsWith('| ---')
-    ? line.replace(/(?<![|,]) (?!\||\(because)/g, '&nbsp;').replaceAll(' | ', '&emsp;| ')
+    ? line.replace(/(?<![|,]) (?!\||\(because|\(replicas)/g, '&nbsp;').replaceAll(' | ', '&emsp;| ')
     : line
