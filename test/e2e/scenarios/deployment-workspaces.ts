@@ -93,6 +93,8 @@ seed_provider:
 export const unrelatedFiles = {
   'compose.yaml': 'services:\n  web:\n    image: nginx:1.29\n  db:\n    image: postgres:17\n',
   'src/main/resources/application.yml': 'spring:\n  datasource:\n    url: jdbc:postgresql://db/clinic\n',
+  'db/schema.ddl': 'CREATE TABLE patients (id serial PRIMARY KEY, name text);\n',
+  'conf/jvm.options': '-Xms1g\n-Xmx1g\n-XX:+UseG1GC\n',
   'measures/asthma.cql':
     "library Asthma version '1'\nusing FHIR version '4.0.1'\n\ndefine Adults:\n  AgeInYears() >= 18\n",
 }

@@ -6,6 +6,8 @@ import {
   isEvidenceWhenOpened,
   selectEvidenceCandidates,
 } from '../../../server/src/core/syntax/workspace-evidence.ts'
+import { computeWorkspaceStatus } from '../../../server/src/lsp/simulate-handler.ts'
+import { load } from '../../support/ask-panel.ts'
 import { readFolder } from '../../support/read-corpus.ts'
 import { sampleNames } from '../../support/sample-names.ts'
 
@@ -17,6 +19,7 @@ test.each([
   ['Dockerfile', 'FROM cassandra:5.0\n'],
   ['etc/site.conf', '[Interface]\nListenPort = 51820\n'],
   ['tables.cql', 'CREATE TABLE shop.orders (id uuid PRIMARY KEY);\n'],
+  ['db/schema.ddl', 'CREATE TABLE log (id uuid PRIMARY KEY) WITH default_time_to_live = 60;\n'],
   ['app/db.py', 'run("CREATE KEYSPACE shop")\n'],
   ['incident/out.txt', 'Datacenter: dc1\nStatus=Up/Down\n'],
   ['peers.txt', ' peer | data_center | rack\n'],
@@ -35,6 +38,7 @@ test.each([
   ['k8s/web.yaml', 'kind: StatefulSet\n'],
   ['hosts', '[web]\nweb1 ansible_host=10.0.0.1\n'],
   ['.env', 'PORT=80\n'],
+  ['db/schema.ddl', 'CREATE TABLE users (id serial PRIMARY KEY, name text);\n'],
   ['pnpm-lock.yaml', 'cassandra-driver: 4.7.2\n'],
   ['requirements.txt', 'cassandra-driver\n'],
   ['README.md', 'Works with Cassandra and WireGuard.\n'],
@@ -71,4 +75,24 @@ test.each([
 ])('the driver in %s starts the server once the file is open', (path, text) => {
   expect(isEvidenceOfClusterOrMesh({ path, text })).toBe(false)
   expect(isEvidenceWhenOpened({ path, text })).toBe(true)
+})
+
+test('a jvm.options and a schema without a sign of Cassandra count for nothing in the status', () => {
+  const options = '-Xms1g\n-Xmx1g\n-XX:+UseG1GC\n'
+  const getStatus = (path: string, columns: string) =>
+    computeWorkspaceStatus(
+      load([
+        { path, text: options },
+        { path: 'db/schema.ddl', text: `CREATE TABLE users (${columns});\n` },
+      ]),
+    )
+
+  for (const columns of ['id serial PRIMARY KEY, name varchar(80) NOT NULL', 'id uuid PRIMARY KEY'])
+    expect(getStatus('conf/jvm.options', columns)).toMatchObject({
+      files: 0,
+      nodes: 0,
+      keyspaces: 0,
+      coverage: { complete: true },
+    })
+  expect(getStatus('cassandra/jvm.options', 'id uuid PRIMARY KEY').files).toBeGreaterThan(0)
 })

@@ -42,6 +42,15 @@ const driverSettingPattern = /^[ \t{]{0,99}"?datastax-java-driver["\s.{:=]/m
 /** Saved output of nodetool and wg, and the header of a system table in cqlsh. */
 const outputPatterns = [...outputMarkers.map(({ pattern }) => pattern), /\| (?:data_center|release_version)\b/]
 
+/** Any database may have `.ddl` files. */
+const mayBeOtherSchema = ({ path, text }: SourceFile): boolean =>
+  /\.ddl(?:\.\w+)?$/i.test(path) &&
+  !(mentionsKeyspaceStatement(text) || hasCqlTableOption(text) || productPattern.test(`${path} ${text}`))
+
+/** Checks for a jvm.options or a schema that `check` reads, although it may as well belong to another program. */
+export const showsNoSign = (file: SourceFile): boolean =>
+  detectFileKindByName(file.path) === 'jvm-options' ? !isCassandraJvmOptions(file) : mayBeOtherSchema(file)
+
 /** `path` is relative to the workspace folder. */
 export function isEvidenceOfClusterOrMesh({ path, text }: SourceFile): boolean {
   // Some files only mention the products, or are read only to complete a cluster that other files show.
@@ -53,7 +62,7 @@ export function isEvidenceOfClusterOrMesh({ path, text }: SourceFile): boolean {
   if (isSpringConfigName(path)) return /^\W{0,2}(?:spring|quarkus)\b/im.test(text) && springSettingPattern.test(text)
   if (/^(?:application|reference)[\w.-]{0,99}\.conf$/.test(baseName(path))) return driverSettingPattern.test(text)
   if (isSavedOutputCandidate(path) && outputPatterns.some(pattern => text.search(pattern) >= 0)) return true
-  if (detectFileKindByName(path) === 'cql') return cqlStatementPattern.test(text)
+  if (detectFileKindByName(path) === 'cql') return cqlStatementPattern.test(text) && !mayBeOtherSchema({ path, text })
 
   // Any other configuration file counts if it names a product outside its comments. Source code, SQL and plain text
   // need CQL that defines a keyspace or a table.
