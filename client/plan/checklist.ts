@@ -5,7 +5,7 @@ import type { PlanView, StepView } from '../../server/src/lsp/plan-requests.ts'
 
 type PlanLine = StepView['lines'][number]
 
-export interface ChecklistItem {
+export interface ChecklistItem extends Pick<PlanLine, 'topic' | 'key'> {
   /** Stays the same as long as the step asks for the same thing, so a tick never moves to another item. */
   readonly id: string
   readonly label: PlanLine['label']
@@ -21,7 +21,7 @@ export interface ChecklistItem {
 export function buildChecklist({ key, lines }: Pick<StepView, 'key' | 'lines'>): readonly ChecklistItem[] {
   const items: Omit<ChecklistItem, 'id'>[] = []
   for (const [index, line] of lines.entries()) {
-    const { label, kind, text, diff = [{ kind: 'context', text }] } = line
+    const { label, kind, text, diff = [{ kind: 'context', text }], ...identity } = line
     if (label === 'CQL' && lines[index - 1]?.label !== 'CQL')
       items.push({ label: 'Run', status: 'task', texts: ['In cqlsh:'], commands: [], diff: [] })
 
@@ -29,12 +29,12 @@ export function buildChecklist({ key, lines }: Pick<StepView, 'key' | 'lines'>):
     if (kind === 'command') last!.commands.push(text)
     else if (kind === 'change') last!.diff.push(...diff)
     else if (isListed(label) && last?.label === label && last.status === status) last.texts.push(text)
-    else items.push({ label, status, texts: [text], commands: [], diff: [] })
+    else items.push({ ...identity, label, status, texts: [text], commands: [], diff: [] })
   }
 
   const counts = new Map<number, number>()
   return items.map(item => {
-    const sum = computeChecksum([key, item.label, ...item.texts, ...item.commands].join('\n'))
+    const sum = computeChecksum(item.key ?? [key, item.label, ...item.texts, ...item.commands].join('\n'))
     counts.set(sum, (counts.get(sum) ?? 0) + 1)
     return { ...item, id: `item-${sum}-${counts.get(sum)}` }
   })
@@ -50,6 +50,9 @@ function getStatus({ label, kind }: PlanLine): ChecklistItem['status'] {
 
 export const listTasks = (step: StepView): readonly ChecklistItem[] =>
   buildChecklist(step).filter(({ status }) => status === 'task')
+
+export const findTask = ({ steps }: PlanView, isMeant: (item: ChecklistItem) => boolean): ChecklistItem | undefined =>
+  steps.flatMap(listTasks).find(isMeant)
 
 /** Returns the index of the first step that has an item without a tick, or -1. */
 export const findOpenStep = ({ steps }: PlanView, ticked: readonly string[]): number =>

@@ -13,7 +13,7 @@ const symbols = { fails: '✗', uncertain: '!', holds: '✓' } as const
 
 const hints = {
   PublicKey: 'Paste the key that `wg pubkey` prints on the host.',
-  Endpoint: 'Enter the address that its peers connect to, without a port.',
+  Endpoint: 'Enter the address that its peers connect to.',
 } as const
 
 interface FieldsProps extends Pick<PlanView, 'fields' | 'privateKeys' | 'unsaved'>, Pick<ShownPlan, 'refusals'> {
@@ -27,6 +27,7 @@ export const Fields = ({ fields, privateKeys, unsaved, refusals, onEnter }: Fiel
         key={`${field.host} ${field.key}`}
         id={`field-${index}`}
         field={field}
+        twin={fields.find(other => other !== field && isSameEndpoint(field, other))?.host}
         isUnsaved={!!unsaved}
         refusal={refusals[field.placeholder]}
         onEnter={value => onEnter(field, value)}
@@ -41,15 +42,21 @@ export const Fields = ({ fields, privateKeys, unsaved, refusals, onEnter }: Fiel
   </div>
 )
 
+const isSameEndpoint = (a: PlanField, b: PlanField): boolean =>
+  a.key === 'Endpoint' && a.value !== undefined && a.value === b.value
+
 interface FieldProps {
   readonly id: string
   readonly field: PlanField
+  /** Another host with the same endpoint, as halfway through the correction of a swap. */
+  readonly twin: string | undefined
   readonly isUnsaved: boolean
   readonly refusal: FieldRefusal | undefined
   onEnter(value: string): void
 }
 
-function Field({ id, field, isUnsaved, refusal, onEnter }: FieldProps): JSX.Element {
+function Field({ id, field: given, twin, isUnsaved, refusal, onEnter }: FieldProps): JSX.Element {
+  const field = twin ? { ...given, warning: `This is also the endpoint of ${twin}.` } : given
   const { key, host, value, derived, isExample, problem, warning } = field
   const shown = derived?.key ?? (isExample ? '' : (value ?? ''))
   const isMissing = derived !== undefined && derived.key !== value
@@ -63,6 +70,7 @@ function Field({ id, field, isUnsaved, refusal, onEnter }: FieldProps): JSX.Elem
   }, [shown])
   useLayoutEffect(() => {
     if (refusal?.mayBeSecret) input.current!.value = ''
+    if (!refusal) input.current!.value = shown
   }, [refusal?.number])
 
   return (

@@ -7,6 +7,7 @@ import type { FilledValues } from '../../server/src/core/format/fill-values.ts'
 import { editPlanName } from '../../server/src/core/format/plan-link.ts'
 import type { PlanParams, PlanView } from '../../server/src/lsp/plan-requests.ts'
 import { findOpenStep } from '../plan/checklist.ts'
+import type { TickedValues } from '../plan/first-start.ts'
 
 export interface PlanContent {
   readonly params: PlanParams
@@ -17,6 +18,7 @@ export interface PlanContent {
 export interface StoredPlan extends PlanContent {
   readonly id: string
   readonly ticked: readonly string[]
+  readonly tickedValues?: TickedValues
   readonly values: FilledValues
   /** When it was last shown, in milliseconds since 1970. */
   readonly time: number

@@ -2,7 +2,8 @@
 
 import * as vscode from 'vscode'
 import type { PlanField, PlanParams } from '../../server/src/lsp/plan-requests.ts'
-import { listTasks } from '../plan/checklist.ts'
+import { findTask, listTasks } from '../plan/checklist.ts'
+import { describeLateEdits } from '../plan/first-start.ts'
 import type { FieldRefusal, MessageFromPlanPage, MessageToPlanPage, ShownPlan } from '../plan/messages.ts'
 import { applyEdit } from './apply-edit.ts'
 import type { PlanStore, StoredPlan } from './plan-store.ts'
@@ -30,6 +31,8 @@ interface Tab extends TabContext {
   queue: Promise<unknown>
   isRefreshQueued: boolean
   refusalCount: number
+  /** The refused values that are no secret, by placeholder. */
+  readonly refused: Map<string, string>
 }
 
 export function attachPlanTab(panel: vscode.WebviewPanel, context: TabContext): PlanTab {
@@ -41,6 +44,7 @@ export function attachPlanTab(panel: vscode.WebviewPanel, context: TabContext): 
     queue: Promise.resolve(),
     isRefreshQueued: false,
     refusalCount: 0,
+    refused: new Map(),
   }
   panel.title = formatTabTitle(getPlan(tab))
   panel.webview.onDidReceiveMessage((message: MessageFromPlanPage) => handleMessage(tab, message))
@@ -72,7 +76,8 @@ function show(tab: Tab, notes: Partial<Tab['notes']> = {}): void {
   tab.notes = { ...tab.notes, ...notes }
   tab.panel.title = formatTabTitle(plan)
 
-  const { id, page, ticked } = plan
+  const { id, ticked, tickedValues } = plan
+  const page = { ...plan.page, summary: [...describeLateEdits(plan.page, tickedValues), ...plan.page.summary] }
   void tab.panel.webview.postMessage({
     kind: 'plan',
     plan: { id, page, ticked, ...tab.notes },
@@ -106,8 +111,7 @@ function handleMessage(tab: Tab, message: MessageFromPlanPage): unknown {
     case 'copy-plan':
       return vscode.env.clipboard.writeText(getPlan(tab).markdown)
     case 'tick':
-      setTicks(tab, [message.id], message.isTicked)
-      return show(tab)
+      return tick(tab, message.id, message.isTicked)
     case 'fill':
       return fill(tab, message.field, message.value)
     case 'preview':
@@ -116,6 +120,36 @@ function handleMessage(tab: Tab, message: MessageFromPlanPage): unknown {
       return enqueue(tab, () => startAnew(tab))
   }
 }
+
+function tick(tab: Tab, id: string, isTicked: boolean): void {
+  const { page, tickedValues = {} } = getPlan(tab)
+  const topic = findTask(page, item => item.id === id)?.topic
+  if (topic) {
+    // The hosts no longer have the files of an earlier tick, even if an undo brings those back.
+    setTicks(tab, [tickedValues[topic]?.id ?? id], false)
+    const now = isTicked ? { id, values: page.watched?.[topic] ?? [] } : undefined
+    tab.store.update(tab.id, { tickedValues: { ...tickedValues, [topic]: now } })
+  }
+  setTicks(tab, [id], isTicked)
+  show(tab)
+
+  if (topic === 'end' && isTicked) void endFirstStart(tab, id)
+}
+
+async function endFirstStart(tab: Tab, id: string): Promise<void> {
+  await vscode.commands.executeCommand('foretell.withdrawUndeployed')
+
+  // An answer from before the withdrawal may have taken the tick away.
+  await enqueue(tab, () => {
+    setTicks(tab, [id], true)
+    return refresh(tab)
+  })
+}
+
+const endedSummary = {
+  kind: 'good',
+  text: 'The first start has ended, so Foretell treats the cluster as running. To mark it again, run "This Cluster Has Never Run…".',
+} as const
 
 function setTicks(tab: Tab, ids: readonly string[], isTicked: boolean): void {
   const others = getPlan(tab).ticked.filter(id => !ids.includes(id))
@@ -137,6 +171,14 @@ async function refresh(tab: Tab): Promise<void> {
   const { params, page, markdown, problem, question, fields = [] } = response
   const earlier = getPlan(tab).page
 
+  // Only a cluster that is marked as never run has a first start, so a page means that it has not ended.
+  const end = findTask(earlier, ({ topic }) => topic === 'end')
+  if (end && (page || response.watched)) setTicks(tab, [end.id], false)
+  if (end && getPlan(tab).ticked.includes(end.id)) {
+    tab.store.update(tab.id, { page: { ...earlier, summary: [endedSummary], fields: [], watched: undefined } })
+    return show(tab, { problem: undefined })
+  }
+
   // Only the check of an entered value finds its warning, which holds as long as the value stays.
   const keepWarning = (field: PlanField): PlanField => ({
     ...field,
@@ -144,8 +186,26 @@ async function refresh(tab: Tab): Promise<void> {
   })
   const shown = page?.fields ?? earlier.fields.map(field => fields.find(other => isSameField(field, other)) ?? field)
   const content = params && page && { params, markdown }
-  tab.store.update(tab.id, { ...content, page: { ...(page ?? earlier), fields: shown.map(keepWarning) } })
+  const latest = page ?? { ...earlier, watched: response.watched ?? earlier.watched }
+  tab.store.update(tab.id, { ...content, page: { ...latest, fields: shown.map(keepWarning) } })
   show(tab, { problem: page ? undefined : (problem ?? question?.prompt) })
+  await dropOldRefusals(tab)
+}
+
+/** A value may have been refused only because of what the files had then. */
+async function dropOldRefusals(tab: Tab): Promise<void> {
+  for (const field of getPlan(tab).page.fields) {
+    const value = tab.refused.get(field.placeholder)
+    if (value === undefined || (await checkValue(tab, field, value, false)).value === undefined) continue
+    tab.refused.delete(field.placeholder)
+    show(tab, { refusals: { ...tab.notes.refusals, [field.placeholder]: undefined } })
+  }
+}
+
+function checkValue(tab: Tab, field: PlanField, value: string, isPublic: boolean) {
+  const plan = getParams(getPlan(tab))
+  const params = { field, value, isPublic, plan, ...(plan.document && { document: plan.document }) }
+  return askServer(tab.server.client, 'foretell/fillValue', params)
 }
 
 const isSameField = (a: PlanField, b: PlanField): boolean => a.host === b.host && a.key === b.key
@@ -161,11 +221,13 @@ async function startAnew(tab: Tab): Promise<void> {
 }
 
 async function fill(tab: Tab, field: PlanField, value: string): Promise<void> {
+  tab.refused.delete(field.placeholder)
   let refusal = value === '' ? undefined : await enqueue(tab, () => writeValue(tab, field, value, false))
   if (refusal?.isQuestion && (await askIfPublic(field)))
     refusal = await enqueue(tab, () => writeValue(tab, field, value, true))
 
   const { problem, mayBeSecret } = refusal ?? {}
+  if (problem !== undefined && !mayBeSecret) tab.refused.set(field.placeholder, value)
   const shown: FieldRefusal | undefined =
     problem === undefined ? undefined : { problem, mayBeSecret, number: tab.refusalCount++ }
   show(tab, { refusals: { ...tab.notes.refusals, [field.placeholder]: shown } })
@@ -186,9 +248,7 @@ async function writeValue(tab: Tab, entered: PlanField, input: string, isPublic:
   const field = plan.page.fields.find(other => isSameField(entered, other))
   if (!field) return undefined
 
-  const { document } = plan.params
-  const params = { field, value: input, isPublic, plan: getParams(plan), ...(document && { document }) }
-  const { value, edit, files = 0, warning, ...refusal } = await askServer(client, 'foretell/fillValue', params)
+  const { value, edit, files = 0, warning, ...refusal } = await checkValue(tab, field, input, isPublic)
   if (value === undefined) return refusal
   if (edit && !(await applyEdit(client, edit))) return { ...refusal, problem: 'The files could not be edited.' }
 

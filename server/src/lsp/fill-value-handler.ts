@@ -18,11 +18,16 @@ export function handleFillValue(input: PlanInput, given: unknown, toUri: UriReso
   const problem = findStaleProblem(input)
   if (problem) return { problem }
 
+  const isFirstStart = params.plan.name === firstStartPlanName
   const findPlannedFiles = () => {
-    const outcome = params.plan.name === firstStartPlanName ? {} : findPlan(input, params.plan)
+    const outcome = isFirstStart ? {} : findPlan(input, params.plan)
     return 'plan' in outcome ? outcome.plan.steps.at(-1)?.after?.snapshot : undefined
   }
-  const filled = fillField(input.snapshot, params, { findPlannedFiles, values: params.plan.values ?? {} })
+  const filled = fillField(input.snapshot, params, {
+    findPlannedFiles,
+    values: params.plan.values ?? {},
+    hasAllEndpoints: isFirstStart,
+  })
   if (!filled.ok) return filled.error
 
   const { edits, ...accepted } = filled.value

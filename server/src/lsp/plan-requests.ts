@@ -4,7 +4,8 @@ import type { EnteredValue, FilledField, Refusal } from '../core/editor/fill-fie
 import type { PlanField, PlanFields } from '../core/editor/plan-fields.ts'
 import type { PlanToOpen } from '../core/editor/remedy-actions.ts'
 import type { FilledValues } from '../core/format/fill-values.ts'
-import type { PlanPage, PlanStepPage } from '../core/plans/plan-page.ts'
+import type { StartTopic } from '../core/new-cluster/first-start-steps.ts'
+import type { PlanLine, PlanPage, PlanStepPage } from '../core/plans/plan-page.ts'
 import type { PlanQuestion } from '../core/plans/plan-questions.ts'
 import type { PlanRequest } from '../core/plans/procedure.ts'
 import type { Coverage } from '../core/source/not-analyzed.ts'
@@ -14,7 +15,7 @@ import type { WorkspaceParams } from './custom-requests.ts'
 export const planRequest = 'foretell/plan'
 export const fillValueRequest = 'foretell/fillValue'
 
-export type { PlanField, PlanQuestion, PlanToOpen }
+export type { PlanField, PlanQuestion, PlanToOpen, StartTopic }
 
 export interface PlanParams extends WorkspaceParams {
   /**
@@ -66,6 +67,8 @@ export interface PlanResponse {
   readonly page?: PlanView
   /** Set without `page` if the files have an error that a field may correct. */
   readonly fields?: PlanView['fields']
+  /** Set without `page` too, because an edit that matters may be an error. */
+  readonly watched?: PlanView['watched']
   /** Gives the same plan for later files, also after its steps were committed. It comes with `page`. */
   readonly params?: PlanParams
   /** The first step whose file changes have not been applied yet. */
@@ -91,9 +94,20 @@ export interface PlanView extends PlanPage, PlanFields {
   readonly unsaved?: number
   /** Set if it starts at an earlier commit: the `since` of a new plan that starts now. */
   readonly newStart?: string
+  /** For a first start: what the work of each topic rests on. */
+  readonly watched?: { readonly [T in StartTopic]?: readonly WatchedValue[] } | undefined
+}
+
+/** A file, or a value of one host. */
+export interface WatchedValue {
+  readonly name: string
+  readonly host?: string
+  readonly sum: number
 }
 
 export interface StepView extends PlanStepPage {
+  /** The tick of a line with a `key` holds as long as that stays, whatever its words are. */
+  readonly lines: readonly (PlanLine & { readonly topic?: StartTopic; readonly key?: string })[]
   /** Stays the same as long as the ticks of the step hold. */
   readonly key: string
   /** Foretell can apply its edits, and the files do not have them yet. */

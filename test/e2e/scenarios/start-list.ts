@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
+import type { Locator } from 'playwright-core'
 import { usePlans } from './plan-tab.ts'
 import type { Stage } from './stage-types.ts'
 
@@ -31,7 +32,7 @@ async function readList(stage: Stage): Promise<void> {
     )
 
     const section = read('README.md').split('## First start')[1]!.split('##')[0]!.replaceAll('`', '')
-    assert.deepEqual(shown, section.match(/(?<=^(?:\*|\d+\.) ).*/gm))
+    assert.deepEqual(shown.slice(0, -1), section.match(/(?<=^(?:\*|\d+\.) ).*/gm))
 
     await plan.locator('.step > summary').first().click()
     await plan.locator('.step > summary', { hasText: 'Start the tunnels' }).click()
@@ -73,7 +74,70 @@ async function enterEndpoints(stage: Stage): Promise<void> {
   })
 }
 
+async function tickToTheEnd(stage: Stage): Promise<void> {
+  const { editor, step, status } = stage
+  const { plan, enter, commit, typeOver, showTab } = usePlans(stage)
+  const mark = editor.page.locator('.statusbar-item', { hasText: 'has never run' })
+  const findBox = (hasText: string) =>
+    plan.locator('.checklist > li', { hasText }).getByRole('checkbox', { includeHidden: true })
+  const findField = (host: string) => plan.locator('.fields > div', { hasText: `Endpoint of ${host}` }).first()
+
+  const tick = async (box: Locator): Promise<void> => {
+    await box.evaluate(input => input.closest('details')!.setAttribute('open', ''))
+    await box.check()
+  }
+
+  await step('a refusal goes with its reason, and two swapped endpoints can be corrected', async () => {
+    await answerNeverRun(stage)
+    await enter('Endpoint of db1', '172.20.1.13', '5 files')
+    await enter('Endpoint of db3', '172.20.1.13', 'This is the endpoint of db1')
+    await enter('Endpoint of db1', '172.20.1.12:51820')
+    await findField('db3').getByText('is an example').waitFor()
+
+    for (const [host, last] of [2, 3, 4, 5, 6].map(number => [number, number === 2 ? 1 : number]))
+      await enter(`Endpoint of db${host}`, `172.20.1.1${last}`, '5 files')
+    await plan.getByRole('textbox', { name: 'Endpoint of db1' }).fill('172.20.1.11')
+    await editor.page.keyboard.press('Enter')
+    await plan.getByText('This is also the endpoint of db2').waitFor()
+    await tick(findBox('copy its wg0.conf'))
+  })
+
+  await step('the corrected file must be copied again', async () => {
+    await plan.getByRole('textbox', { name: 'Endpoint of db2' }).fill('172.20.1.12')
+    await editor.page.keyboard.press('Enter')
+    await plan.getByText('Copy each again').waitFor()
+    await findBox('copy its wg0.conf').and(plan.locator(':not(:checked)')).waitFor({ state: 'attached' })
+    await stage.picture('copy-again')
+    await editor.saveAll()
+    await showTab()
+    await status('Ready to start')
+  })
+
+  await step('the last tick ends "has never run"', async () => {
+    for (const box of await plan.getByRole('checkbox', { includeHidden: true }).all()) await tick(box)
+    await mark.waitFor({ state: 'hidden' })
+    await plan.getByText('The first start has ended').waitFor()
+    await plan.getByText('All steps are done').waitFor()
+    await stage.picture('ended')
+  })
+
+  await step('after the commit, another cluster_name gets the warning', async () => {
+    await commit()
+    await typeOver('hosts/db1/cassandra.yaml', 'cluster_name: ', 'main', 'other')
+    await editor.page.locator('.codelens-decoration', { hasText: 'db1 will not start' }).waitFor()
+    await editor.runCommand('File: Revert File')
+  })
+
+  await step('the cluster can be marked again', async () => {
+    await editor.runCommand('Foretell: This Cluster Has Never Run…')
+    await editor.page.locator('.monaco-dialog-box').getByRole('button', { name: 'It Has Never Run' }).click()
+    await mark.waitFor()
+    await plan.getByText('Step 3 of 3').waitFor()
+  })
+}
+
 export const scenarios = {
+  'start-list-ticks': { write, run: tickToTheEnd },
   'start-list-order': { write, run: readList },
   'start-list-endpoints': { write, run: enterEndpoints },
 }

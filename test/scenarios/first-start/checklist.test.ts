@@ -125,13 +125,15 @@ describe('tunnels', () => {
     [
       /PrivateKey.*/,
       'PostUp = wg set %i private-key /etc/wireguard/key',
-      'The private key on db2 belongs to the PublicKey that its peers list.',
+      'Check that the private key on db2 belongs to the PublicKey that its peers list.',
     ],
     [/Address.*/, 'Address = {{ address }}', undefined],
   ])('with %s replaced by "%s"', (pattern, replacement, line) => {
-    expect(listUnusual(mesh, inDb2(pattern, replacement))).toEqual(
-      [examples, 'UDP port 51820 is open on every host.', line ?? [], clientsInside].flat(),
-    )
+    const edit = inDb2(pattern, replacement)
+    expect(listUnusual(mesh, edit)).toEqual([examples, 'UDP port 51820 is open on every host.', clientsInside])
+
+    // The first step copies the key.
+    expect(describeStart(mesh, edit).steps[1]).toContain(line ?? 'Check the tunnels')
   })
 })
 
@@ -209,12 +211,15 @@ describe('clients', () => {
   })
 
   test('the Python driver needs no name of the only datacenter, but a login', () => {
-    expect(listUnusual(shop + passwords + python('web'))).toEqual([
-      'Client web.py logs in with the name and password of a role.',
-    ])
-    expect(listUnusual(shop + passwords + python('web') + python('jobs'))).toEqual([
-      'Each of the clients jobs.py and web.py logs in with the name and password of a role.',
-    ])
+    expect(listUnusual(shop + passwords + python('web'))).toEqual([])
+
+    // The roles exist only after the other steps.
+    expect(describeStart(shop + passwords + python('web')).steps.at(-1)).toBe(
+      'Check that client web.py logs in with the name and password of a role.',
+    )
+    expect(describeStart(shop + passwords + python('web') + python('jobs')).steps.at(-1)).toBe(
+      'Check that each of the clients jobs.py and web.py logs in with the name and password of a role.',
+    )
   })
 
   test('code that logs in gets no line', () => {
@@ -237,7 +242,7 @@ describe('clients', () => {
 describe('steps', () => {
   const listSteps = (fixture: string) =>
     describeStart(fixture).steps.filter(
-      step => !/^Start the|^On each node|^Create the schema|default superuser/.test(step),
+      step => !/^Start the|^On each node|^Create the schema|^Check that|default superuser/.test(step),
     )
   const lacks = (what: string) => expect.stringMatching(new RegExp(`^Your scripts .*${what}`))
   const logins = onAll('authenticator: PasswordAuthenticator')

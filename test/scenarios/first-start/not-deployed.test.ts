@@ -169,7 +169,7 @@ describe('the list of what the files cannot show', () => {
 
   test('names the statements and the settings of clients that no file has', async () => {
     const { steps, checklist } = (await report(spoil([passwords, roles]))).firstStart!
-    expect(steps.at(-1)).toMatch(/CREATE ROLE.*GRANT/)
+    expect(steps.at(-2)).toMatch(/CREATE ROLE.*GRANT/)
     expect(checklist).toContain('Every client sets its local datacenter to graz or porto.')
     expect(await list(spoil([['wg0.conf', /Address.*\n/, '']]))).toContain('has no Address')
   })

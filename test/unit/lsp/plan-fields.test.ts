@@ -63,7 +63,7 @@ test.each(share(['before', 'after']))('a wrong value is refused %s the edits, an
     [keyField, `PrivateKey = ${privateKey}`, 'in the format that'],
     [endpointField, '172.20.1.l4', 'Enter an IP address'],
     [endpointField, '172.20.1', 'Enter an IP address'],
-    [endpointField, '172.20.1.14:51820', 'without a port'],
+    [endpointField, '172.20.1.14:51821', 'without a port'],
     [endpointField, '172.20.1.256', 'Enter an IP address'],
     [endpointField, '10.8.1.1', 'This is the tunnel address of fra-db1.'],
     [endpointField, '10.8.1.4', 'This is the tunnel address of fra-db4.'],

@@ -39,6 +39,8 @@ interface PlanContext {
   findPlannedFiles(): Snapshot | undefined
   /** The values that those still lack. */
   readonly values: FilledValues
+  /** The page has a field for the endpoint of every host. */
+  readonly hasAllEndpoints?: boolean
 }
 
 export interface FilledField {
@@ -58,13 +60,14 @@ export function fillField(files: Snapshot, entered: EnteredValue, plan: PlanCont
   const state = spans.length > 0 ? files : (findPlannedState(plan, field) ?? files)
 
   const input = { ...entered, value: entered.value.trim() }
-  const checked = field.key === 'Endpoint' ? checkEndpoint(state, input) : checkKey(files, state, input)
+  const checked = field.key === 'Endpoint' ? checkEndpoint(state, input, plan) : checkKey(files, state, input)
   if (!checked.ok) return checked
 
   const { value } = checked
+  const isSwap = field.key === 'Endpoint' && maySwap(state, field, value, plan)
   const toEdits = (places: readonly Span[]) =>
     places.flatMap(span => (getSpanText(span) === value ? [] : { span, newText: value }))
-  const { error, warning } = findNewFindings(state, field, toEdits(listPlaces(state, field)))
+  const { error, warning } = findNewFindings(state, field, isSwap ? [] : toEdits(listPlaces(state, field)))
   if (error) return refuse(`${error.headline}.`)
 
   const count = unique(spans.map(getOriginPath)).length
@@ -96,13 +99,26 @@ const refuse = (problem: string) => err({ problem })
 const refuseText = (text: string, problem: string) =>
   err<Refusal>({ problem, ...(looksLikeKey(text) && { mayBeSecret: true }) })
 
-function checkEndpoint(state: Snapshot, { field, value: input }: EnteredValue): Result<string, Refusal> {
-  const value = parseEndpointHost(input)
+function checkEndpoint(state: Snapshot, entered: EnteredValue, plan: PlanContext): Result<string, Refusal> {
+  const { field, value: input } = entered
+  const ports = listPlaces(state, field).map(({ file, end }) => Number.parseInt(file.text.slice(end + 1, end + 7), 10))
+  const withoutPort = input.slice(0, input.lastIndexOf(':'))
+  const hasOwnPort =
+    ports.some(port => input.endsWith(`:${port}`)) && (withoutPort.endsWith(']') || !withoutPort.includes(':'))
+
+  const value = parseEndpointHost(hasOwnPort ? withoutPort : input)
   if (!value.ok) return refuseText(input, value.error)
 
-  const ports = listPlaces(state, field).map(({ file, end }) => Number.parseInt(file.text.slice(end + 1, end + 7), 10))
   const problem = findEndpointOwner(listInterfaces(state), value.value, field.host, ports)
-  return problem === undefined ? value : refuse(problem)
+  return problem === undefined || maySwap(state, field, value.value, plan) ? value : refuse(problem)
+}
+
+/** Of two swapped endpoints, one must be corrected first. Both hosts then have it, until the other field follows. */
+function maySwap(state: Snapshot, field: PlanField, value: string, { values, hasAllEndpoints }: PlanContext): boolean {
+  const endpoints = listPeerValues(state).filter(({ key }) => key === 'Endpoint')
+  const isCorrection = !endpoints.some(place => place.host === field.host && isOpenValue(place))
+  const isTaken = endpoints.some(({ host, span }) => host !== field.host && getSpanText(span) === value)
+  return isCorrection && isTaken && (hasAllEndpoints === true || Object.values(values).includes(value))
 }
 
 function checkKey(files: Snapshot, state: Snapshot, { field, value, isPublic }: EnteredValue): Result<string, Refusal> {

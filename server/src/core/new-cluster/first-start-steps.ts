@@ -19,7 +19,7 @@ import type { Node } from '../model/node/node.ts'
 import { getClassSetting, getStringSetting } from '../model/node/setting.ts'
 import { formatCqlshCommand } from '../plans/cqlsh-command.ts'
 import { formatEnableCommand, formatHandshakeCommand } from '../plans/sync-tunnels.ts'
-import type { Line } from '../reports/first-start-checklist.ts'
+import { describeClientLogins, describePrivateKeys, type Line } from '../reports/first-start-checklist.ts'
 import { findPrivateKeyFile } from '../rules/shared/tunnel-reload.ts'
 import { listCmsReplicationFactors } from '../rules/shared/upgrade-requirements.ts'
 import { knownValue } from '../source/fact.ts'
@@ -34,7 +34,12 @@ export type FormatPath = (path: string) => string
 
 type Script = Cluster['schemas'][number]
 
+/** The work whose tick does not depend on its words. */
+export type StartTopic =
+  'tunnel-files' | 'tunnel-check' | 'node-files' | 'start' | 'roles' | 'schema' | 'grants' | 'end'
+
 export interface StartStep {
+  readonly topic?: StartTopic
   readonly text: string
   /** Those commands of the text that can be run as they are. */
   readonly commands?: readonly string[]
@@ -58,26 +63,31 @@ export function listStartSteps(
 
   return {
     network: toSteps([
-      isByHand && describeTunnels(cluster, paths, formatPath),
+      isByHand && label(describeTunnels(cluster, paths, formatPath), { topic: 'tunnel-files' }),
+      label(describePrivateKeys(cluster), { isCheck: true }),
       isByHand && describeRoutes(cluster),
-      describeTunnelCheck(cluster),
+      label(describeTunnelCheck(cluster), { topic: 'tunnel-check' }),
     ]),
     nodes: toSteps([
-      isByHand && describeFiles(cluster),
-      describeStart(cluster, order, isByHand),
+      isByHand && label(describeFiles(cluster), { topic: 'node-files' }),
+      label(describeStart(cluster, order, isByHand), { topic: 'start' }),
       order.length > 1 &&
         isSince(version.series, '6.0') && {
           text: `Run ${code(reconfigure)}. Until then, one node holds the cluster metadata.`,
           commands: [reconfigure],
         },
-      describeRoleSetup(cluster, roleScript, formatPath),
+      label(describeRoleSetup(cluster, roleScript, formatPath), { topic: 'roles' }),
       keepsDefaultPassword(cluster) && replaceSuperuser,
-      describeSchema(cluster, roleScript, formatPath),
+      label(describeSchema(cluster, roleScript, formatPath), { topic: 'schema' }),
       describeMissingKeyspaces(cluster),
-      describeMissingRoles(cluster),
+      label(describeMissingRoles(cluster), { topic: 'grants' }),
+      label(describeClientLogins(cluster), { isCheck: true }),
     ]),
   }
 }
+
+const label = (work: Work, fields: Pick<StartStep, 'topic' | 'isCheck'>): Work =>
+  work && { ...(typeof work === 'string' ? { text: work } : work), ...fields }
 
 const toSteps = (works: readonly Work[]): readonly StartStep[] =>
   works

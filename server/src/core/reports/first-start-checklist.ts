@@ -65,18 +65,28 @@ const describeExampleEndpoints = (hosts: readonly string[]): string =>
     'In each `Endpoint` line, put the address at which the other hosts reach that host.',
   )
 
+const nameTunnelHosts = ({ mesh, nodes }: Cluster, some: readonly MeshInterface[]): string =>
+  nameHosts(
+    some.map(({ host }) => host.name),
+    mesh!.hosts,
+    nodes.every(({ wireguard }) => wireguard.length > 0) ? 'host' : 'WireGuard host',
+  )
+
+/** This can be checked only once the keys are on their hosts. */
+export function describePrivateKeys(cluster: Cluster): Line {
+  const unseen = cluster.mesh?.interfaces.filter(({ publicKey }) => publicKey === undefined) ?? []
+  return (
+    unseen.length > 0 &&
+    `Check that the private key on ${nameTunnelHosts(cluster, unseen)} belongs to the PublicKey that its peers list.`
+  )
+}
+
 function describeTunnels(cluster: Cluster): readonly Line[] {
-  const { mesh, nodes } = cluster
+  const { mesh } = cluster
   if (!mesh) return []
-  const name = (some: readonly MeshInterface[]) =>
-    nameHosts(
-      some.map(({ host }) => host.name),
-      mesh.hosts,
-      nodes.every(({ wireguard }) => wireguard.length > 0) ? 'host' : 'WireGuard host',
-    )
+  const name = (some: readonly MeshInterface[]) => nameTunnelHosts(cluster, some)
 
   const byPort = groupBy(mesh.interfaces, ({ file }) => knownValue(file.interface.listenPort))
-  const withoutKey = mesh.interfaces.filter(({ publicKey }) => publicKey === undefined)
   const withoutAddress = mesh.interfaces.filter(
     ({ addresses, file }) => addresses.length === 0 && !file.interface.addressesUnknown,
   )
@@ -94,7 +104,6 @@ function describeTunnels(cluster: Cluster): readonly Line[] {
   return [
     examples.length > 0 && describeExampleEndpoints(unique(examples).toSorted()),
     ...[...byPort].map(([port, some]) => !!port && `UDP port ${port} is open on ${name(some)}.`),
-    withoutKey.length > 0 && `The private key on ${name(withoutKey)} belongs to the PublicKey that its peers list.`,
     withoutAddress.length > 0 &&
       `The tunnel on ${name(withoutAddress)} gets an address, although its file has no Address.`,
     unforwarding.length > 0 && `IP forwarding is on at ${formatList(unforwarding, 8)}.`,
@@ -217,14 +226,7 @@ function describeClients(cluster: Cluster): readonly Line[] {
     knownValue(getBooleanSetting(node, 'client_encryption_options.require_client_auth')),
   )
 
-  const describe = (demand: string, getSetting?: (client: Client) => ClientSetting<unknown>): Line => {
-    const isShown = (setting: ClientSetting<unknown> | undefined) => setting && isStated(setting) && setting.value
-    const names = unique(clients.filter(client => !isShown(getSetting?.(client))).map(formatClientName))
-    if (clients.length === 0) return `Every client ${demand}.`
-    return (
-      names.length > 0 && `${names.length > 1 ? 'Each of the clients' : 'Client'} ${formatList(names, 8)} ${demand}.`
-    )
-  }
+  const describe = (demand: string, getSetting?: SettingReader) => describeDemand(clients, demand, getSetting)
   const localNames = formatAlternatives(datacenters.map(({ name }) => name))
   // The Java driver, which is the default, needs the name even if there is no other.
   const needsLocalName = datacenters.length > 1 || clients.some(({ driver }) => !driver)
@@ -238,7 +240,21 @@ function describeClients(cluster: Cluster): readonly Line[] {
         profiles[0].loadBalancing.localDatacenter),
     withTls.length > 0 && describe("uses TLS, and trusts the nodes' certificates", ({ usesTls }) => usesTls),
     needsCertificate && describe('has a certificate of its own, because require_client_auth is on'),
-    findLoginWorkload(cluster) &&
-      describe('logs in with the name and password of a role', ({ user, hasCredentials }) => user ?? hasCredentials),
   ]
+}
+
+/** This can be checked only once the roles exist. */
+export function describeClientLogins(cluster: Cluster): Line {
+  const readLogin: SettingReader = ({ user, hasCredentials }) => user ?? hasCredentials
+  const demand = describeDemand(cluster.clients, 'logs in with the name and password of a role', readLogin)
+  return findLoginWorkload(cluster) && demand && `Check that ${demand[0]!.toLowerCase()}${demand.slice(1)}`
+}
+
+type SettingReader = (client: Client) => ClientSetting<unknown>
+
+function describeDemand(clients: readonly Client[], demand: string, getSetting?: SettingReader): Line {
+  const isShown = (setting: ClientSetting<unknown> | undefined) => setting && isStated(setting) && setting.value
+  const names = unique(clients.filter(client => !isShown(getSetting?.(client))).map(formatClientName))
+  if (clients.length === 0) return `Every client ${demand}.`
+  return names.length > 0 && `${names.length > 1 ? 'Each of the clients' : 'Client'} ${formatList(names, 8)} ${demand}.`
 }
