@@ -46,10 +46,9 @@ for (const part of ['dist', 'client', 'docs', 'syntaxes', '.vscodeignore', 'LICE
 const { files: _, ...extension } = manifest
 writeFileSync(join(staged, 'package.json'), `${JSON.stringify(extension, null, 2)}\n`)
 
-// The extension has its own page, and its walkthrough shows one page of the manual.
+// The extension has its own page.
 stagePage('client/README.md', 'README.md')
 stagePage('CHANGELOG.md')
-stagePage('docs/first-start.md')
 
 await createVSIX({
   cwd: staged,

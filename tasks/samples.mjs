@@ -35,6 +35,7 @@ const starters = [
   ['ansible-mesh', 'Ansible', 'An inventory with variables and templates'],
   ['booking-service', 'A service without nodes', 'Migrations and Python code, for a cluster that someone else runs'],
   ['running-cluster', 'Saved nodetool output', 'A running cluster without any configuration files'],
+  ['one-host', 'One host and a schema', 'The sample of the walkthrough, with a replication factor that is too low'],
 ]
 
 /** The samples that the extension offers, in the same form as the lessons. */

@@ -13,18 +13,37 @@ const catalogs = {
   lessons: { path: 'dist/course.json', label: 'Lessons, each with one mistake to find' },
 }
 
-export async function openExample(extensionUri: vscode.Uri, kinds: readonly (keyof typeof catalogs)[]): Promise<void> {
-  const { fs, workspaceFolders } = vscode.workspace
+export const formatFolderName = (example: string): string => `foretell-${example}`
+
+async function readCatalog(extensionUri: vscode.Uri, path: string): Promise<readonly Example[]> {
+  const bytes = await vscode.workspace.fs.readFile(vscode.Uri.joinPath(extensionUri, path))
+  return JSON.parse(new TextDecoder().decode(bytes))
+}
+
+/** `onCopied` runs before the folder is opened, which may end this window. */
+export async function openExample(
+  extensionUri: vscode.Uri,
+  kinds: readonly (keyof typeof catalogs)[],
+  onCopied?: () => Thenable<unknown>,
+): Promise<void> {
   const items: (vscode.QuickPickItem & { readonly example?: Example })[] = []
   for (const { path, label } of kinds.map(kind => catalogs[kind])) {
-    const text = new TextDecoder().decode(await fs.readFile(vscode.Uri.joinPath(extensionUri, path)))
     items.push({ label, kind: vscode.QuickPickItemKind.Separator })
-    for (const example of JSON.parse(text) as readonly Example[])
+    for (const example of await readCatalog(extensionUri, path))
       items.push({ label: example.title, detail: example.question, example })
   }
+
   const picked = await vscode.window.showQuickPick(items, { title: 'Select a cluster to copy', matchOnDetail: true })
-  const example = picked?.example
-  if (!example) return
+  if (picked?.example) await copyAndOpen(picked.example, onCopied)
+}
+
+export async function openSample(extensionUri: vscode.Uri, name: string, onCopied: () => Thenable<unknown>) {
+  const samples = await readCatalog(extensionUri, catalogs.samples.path)
+  await copyAndOpen(samples.find(sample => sample.name === name)!, onCopied)
+}
+
+async function copyAndOpen(example: Example, onCopied?: () => Thenable<unknown>): Promise<void> {
+  const { fs, workspaceFolders } = vscode.workspace
   const [parent] =
     (await vscode.window.showOpenDialog({
       title: 'Select a folder to copy the cluster to',
@@ -33,11 +52,14 @@ export async function openExample(extensionUri: vscode.Uri, kinds: readonly (key
       canSelectFolders: true,
     })) ?? []
   if (!parent) return
-  const name = `foretell-${example.name}`
+
+  const name = formatFolderName(example.name)
   const folder = vscode.Uri.joinPath(parent, name)
   // An existing copy is not overwritten, so the user can continue with it.
   if (!(await fs.readDirectory(parent)).some(([entryName]) => entryName === name))
     for (const { path, text } of example.files)
       await fs.writeFile(vscode.Uri.joinPath(folder, path), new TextEncoder().encode(text))
+
+  await onCopied?.()
   await vscode.commands.executeCommand('vscode.openFolder', folder, { forceNewWindow: workspaceFolders !== undefined })
 }

@@ -26,6 +26,7 @@ import { statusNotificationMethod, type WorkspaceStatus } from './server-request
 import { sendSingleYamlFiles } from './single-yaml.ts'
 import { createStatusItem } from './status-item.ts'
 import { createUndeployedAnswer } from './undeployed-answer.ts'
+import { resumeWalkthrough } from './walkthrough.ts'
 import { createWhatIfPanel } from './what-if-panel.ts'
 import { detectEmptyFolder, watchForRelevantFiles } from './workspace-detection.ts'
 
@@ -136,5 +137,6 @@ export function activateExtension(context: vscode.ExtensionContext, client: Base
   )
 
   void detectEmptyFolder()
+  void resumeWalkthrough(context.globalState)
   void showClusterIfJustWritten({ whatIf, undeployed }, context.globalState)
 }

@@ -12,6 +12,7 @@ import { splitPairList } from '../../server/src/core/strings/split-list.ts'
 import type { NewClusterParams, NewClusterResponse } from '../../server/src/lsp/new-cluster-requests.ts'
 import { askServer } from './server-requests.ts'
 import type { UndeployedAnswer } from './undeployed-answer.ts'
+import { markDone } from './walkthrough.ts'
 import { defaultSketch, type WhatIfPanel } from './what-if-panel.ts'
 
 const title = 'New Cluster'
@@ -50,7 +51,7 @@ const textQuestions: readonly TextQuestion[] = [
   },
 ]
 
-/** The argument that the buttons of the what-if panel pass. The walkthrough passes only `write`. */
+/** The argument that the buttons of the what-if panel pass. */
 export interface ShownSketch extends Pick<NewClusterParams, 'replication' | 'trial'> {
   readonly sketch?: string
   readonly write?: boolean
@@ -70,7 +71,10 @@ export async function runNewClusterCommand(
   const { sketch, write, replication, trial } = shown ?? {}
   const datacenters = write && sketch ? sketch : await askForDatacenters(client, sketch ?? defaultSketch)
   if (datacenters === undefined) return
-  if (!write) return views.whatIf.show({ sketch: datacenters, lose: [] })
+  if (!write) {
+    views.whatIf.show({ sketch: datacenters, lose: [] })
+    return void markDone('sketch')
+  }
 
   const params = await askForDesign(client, { datacenters, replication, trial })
   if (params) await writeNewCluster(client, views, storage, params)

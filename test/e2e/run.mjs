@@ -106,6 +106,7 @@ const panelMap = await loadSources('test/e2e/scenarios/panel-map.ts')
 const panelFaults = await loadSources('test/e2e/scenarios/panel-faults.ts')
 const deployments = await loadSources('test/e2e/scenarios/deployments.ts')
 const fixtures = await loadSources('test/e2e/scenarios/deployment-workspaces.ts')
+const walkthrough = await loadSources('test/e2e/scenarios/walkthrough.ts')
 const firstLook = await loadSources('test/e2e/scenarios/first-look.ts')
 const firstLookIn = theme => ({
   write: firstLook.write,
@@ -124,6 +125,10 @@ const restricted = { 'security.workspace.trust.enabled': true }
  * are then committed.
  */
 const scenarios = {
+  // VS Code remembers the steps that are done, and other scenarios do some of them.
+  'walkthrough-order': { write: walkthrough.write, run: walkthrough.run },
+  'walkthrough-pages-dark': { write: () => undefined, run: walkthrough.lookAtPages },
+  'walkthrough-pages-light': { write: () => undefined, settings: inLight, run: walkthrough.lookAtPages },
   'unrelated-project': { write: fixtures.writeUnrelatedProject, run: deployments.unrelatedProject },
   'mere-name': { write: fixtures.writeUnrelatedProject, run: deployments.mereName },
   'deployment-compose': { write: fixtures.writeCompose, run: deployments.composeWorkspace },

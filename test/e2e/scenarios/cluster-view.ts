@@ -31,7 +31,7 @@ export async function emptyState({ editor, folder, step, picture, status, whatIf
     await openInExplorer(page, 'notes.txt')
     assert.equal(await findIcon(page).count(), 0)
     await runCommand('Foretell: Get Started')
-    await page.locator('.getting-started-step', { hasText: 'Sketch a cluster' }).waitFor()
+    await page.locator('.getting-started-step', { hasText: 'See a warning' }).waitFor()
     for (const name of ['Open a Sample Cluster', 'Diagnose Error or nodetool Output…', 'New Cluster…'])
       await findButton(name).waitFor()
     assert.equal(await page.locator('.statusbar-item', { hasText: 'Foretell' }).count(), 0)

@@ -113,9 +113,9 @@ describe('extension manifest', () => {
   test('packages the walkthrough pages', () => {
     const pages = readdirSync(join(root, 'client/walkthrough')).map(name => `client/walkthrough/${name}`)
     const steps: { media: { markdown?: string } }[] = contributes.walkthroughs[0].steps
-    expect(steps.flatMap(({ media }) => media.markdown ?? []).sort()).toEqual([...pages.sort(), 'docs/first-start.md'])
+    expect(steps.flatMap(({ media }) => media.markdown ?? []).sort()).toEqual(pages.sort())
     expect(readFileSync(join(root, '.vscodeignore'), 'utf8').split('\n')).toEqual(
-      expect.arrayContaining(['!client/walkthrough/*.md', '!docs/first-start.md']),
+      expect.arrayContaining(['!client/walkthrough/*.md']),
     )
   })
 })

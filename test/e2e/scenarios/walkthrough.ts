@@ -1,0 +1,153 @@
+/** A new user starts in an empty window, and presses every button of the walkthrough in order. */
+
+import assert from 'node:assert/strict'
+import { mkdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { withholdRepository } from '../repository.ts'
+import { writeRfTwo } from './remedies.ts'
+import type { Stage } from './stage-types.ts'
+
+export function write(folder: string): void {
+  mkdirSync(join(folder, 'own'))
+  writeRfTwo(join(folder, 'own'))
+  mkdirSync(join(folder, 'own/copies'))
+  withholdRepository(folder)
+}
+
+const ids = ['warning', 'hover', 'simulate', 'open', 'sketch', 'course'] as const
+type StepId = (typeof ids)[number]
+
+function useWalkthrough({ editor: { page, runCommand } }: Stage) {
+  const find = (id: StepId) => page.locator(`.getting-started-step[data-step-id$="#${id}"]`)
+
+  const expand = async (id: StepId): Promise<void> => {
+    if (!(await find(id).isVisible())) {
+      await runCommand('View: Close All Editors')
+      await runCommand('Foretell: Get Started')
+    }
+    await find(id).locator('.step-title').click()
+    await find(id).and(page.locator('.expanded')).waitFor()
+  }
+
+  return {
+    find,
+    expand,
+    async press(id: StepId, name: string): Promise<void> {
+      await expand(id)
+      await find(id).getByRole('button', { name }).click()
+    },
+    async expectDone(id: StepId, isDone = true): Promise<void> {
+      if (!(await find(id).isVisible())) await expand(id)
+      await find(id)
+        .locator(isDone ? '.complete' : '.codicon:not(.complete)')
+        .first()
+        .waitFor()
+    },
+  }
+}
+
+export async function run(stage: Stage): Promise<void> {
+  const { editor, folder, step, picture, status, verdict, whatIf } = stage
+  const { page, quickInput, pickFolder } = editor
+  const { press, expectDone } = useWalkthrough(stage)
+  const hover = (hasText: string) => page.locator('.monaco-hover', { hasText }).first()
+
+  await step('a step that is canceled is not done', async () => {
+    await page.goto(new URL('/?ew=true', page.url()).href)
+    await page.locator('.activitybar').getByRole('tab', { name: 'Foretell' }).waitFor()
+    await press('warning', 'Show the Warning')
+    await quickInput.getByRole('button', { name: 'Copy Here' }).waitFor()
+    await page.keyboard.press('Escape')
+    await expectDone('warning', false)
+  })
+
+  await step('the first button opens the sample at its warning, whose fix ends it', async () => {
+    await press('warning', 'Show the Warning')
+    await pickFolder(folder, 'own', 'Copy Here')
+    await hover('fails when one node in dublin is down').waitFor({ timeout: 180_000 })
+    await expectDone('warning')
+    await picture('warning')
+    await editor.openQuickFix('Change 2 to 3')
+    await page.keyboard.press('Enter')
+    await page.locator('.codelens-decoration', { hasText: 'tolerates 1 node' }).waitFor()
+    await editor.saveAll()
+  })
+
+  await step('the second shows the quorum math', async () => {
+    await press('hover', 'Show the Hover')
+    await hover('needs a majority of the 3 replicas').waitFor()
+    await expectDone('hover')
+    await picture('hover')
+  })
+
+  await step('the third takes the question that the step gives', async () => {
+    await press('simulate', 'Simulate Failure')
+    await quickInput.getByText('What if this fails?').waitFor()
+    await editor.typeInPalette('dublin for 6h')
+    await quickInput
+      .locator('.monaco-list-row', { hasText: /OK.*dublin/ })
+      .first()
+      .waitFor()
+    await page.keyboard.press('Enter')
+    await verdict('ok', 'dublin')
+    await whatIf
+      .getByText(/repair/i)
+      .first()
+      .waitFor({ state: 'attached' })
+    await picture('failure')
+    await expectDone('simulate')
+  })
+
+  await step(
+    "the sample is not the user's own cluster, but another folder is, and output can be diagnosed",
+    async () => {
+      await expectDone('open', false)
+      await press('open', 'Open Folder')
+      await pickFolder(join(folder, 'own'), 'copies', 'OK')
+      await status('3 nodes')
+      await expectDone('open')
+
+      await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+      await page.evaluate('navigator.clipboard.writeText("Cannot achieve consistency level LOCAL_QUORUM")')
+      await press('open', 'Diagnose Output')
+      await page.locator('.tab.active', { hasNotText: /Welcome|Walkthrough/ }).waitFor()
+    },
+  )
+
+  await step('a new cluster is sketched, and its map writes the files of that design', async () => {
+    await press('sketch', 'New Cluster')
+    await quickInput.getByText('its number of nodes').waitFor()
+    await editor.typeInPalette('fra:4,dub:3')
+    await page.keyboard.press('Enter')
+    await whatIf.getByRole('button', { name: 'Write the files…' }).click()
+    await quickInput.getByText(/New Cluster: .*7 nodes|New Cluster: .*fra/).waitFor()
+    await page.keyboard.press('Escape')
+    await expectDone('sketch')
+  })
+
+  await step('a lesson opens in a window of its own', async () => {
+    await press('course', 'Open a Lesson')
+    await quickInput.locator('.monaco-list-row', { hasText: 'A single seed' }).click()
+    const [window] = await Promise.all([page.context().waitForEvent('page'), pickFolder(folder, 'own', 'Copy Here')])
+    await window.locator('.statusbar-item[id^="foretell."]', { hasText: '3 nodes' }).waitFor({ timeout: 120_000 })
+    await window.close()
+    await expectDone('course')
+  })
+}
+
+export async function lookAtPages(stage: Stage): Promise<void> {
+  const { page } = stage.editor
+  const { find, expand } = useWalkthrough(stage)
+  const viewport = page.viewportSize()!
+
+  for (const width of [viewport.width, 900])
+    await stage.step(`at ${width} pixels, no button runs over its card`, async () => {
+      await page.setViewportSize({ ...viewport, width })
+      for (const id of ids) {
+        await expand(id)
+        if (id === 'open' || id === 'course') await stage.whatIf.locator('h1').first().waitFor({ state: 'attached' })
+        await stage.picture(`${id}-${width}`)
+        assert.ok(await find(id).evaluate(card => card.scrollWidth <= card.clientWidth + 1), id)
+      }
+    })
+}
