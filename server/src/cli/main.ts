@@ -95,7 +95,7 @@ export async function runCommandLine(argv: readonly string[], baseHost: CliHost)
     const commandHost = first === 'check' || first === 'diff' ? host : { ...host, write }
     return await commandHandlers[first](
       rest,
-      hasStdinPath(first, rest) ? await attachPipedInput(commandHost) : commandHost,
+      hasStdinPath(first, rest) ? await attachPipedInput(commandHost, rest.includes('--fail-on-outage')) : commandHost,
     )
   } catch (error) {
     if (!(error instanceof UsageError)) throw error

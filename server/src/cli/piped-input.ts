@@ -13,7 +13,7 @@ import type { CliHost, PipedInput } from './host.ts'
 import { UsageError } from './usage.ts'
 
 /** Reads standard input, and returns a host that provides it. Throws a UsageError if the text cannot be analyzed. */
-export async function attachPipedInput(host: CliHost): Promise<CliHost> {
+export async function attachPipedInput(host: CliHost, isGate: boolean): Promise<CliHost> {
   const input = await host.readStdin()
   if (input.readError !== undefined) throw new UsageError(`Cannot read standard input: ${input.readError}`)
   if (input.text.trim() === '')
@@ -28,9 +28,10 @@ export async function attachPipedInput(host: CliHost): Promise<CliHost> {
       )
     )
   const file = { ...input, path }
+  const stored = isGate ? host.inspectStdin?.() : undefined
   return {
     ...host,
-    pipedInput: path === stdinComposePath ? relativizeComposePaths(file, host) : { file, referencedPaths: [] },
+    pipedInput: path === stdinComposePath ? relativizeComposePaths(file, host) : { file, referencedPaths: [], stored },
     formatPath: (root, path) => (path.includes(stdinName) ? stdinName : host.formatPath(root, path)),
   }
 }

@@ -2,6 +2,7 @@
 
 import { runCommandLine } from '../cli/main.ts'
 import { toolVersion } from '../cli/tool-version.ts'
+import { inspectOpenFile } from './file-state.ts'
 import { decodeFileText, type FileText } from './file-text.ts'
 import { createNodeJsCliHost, findFileBesideCli } from './node-host.ts'
 import { createSandboxedCliRunner } from './sandboxed-host.ts'
@@ -57,6 +58,7 @@ const host = createNodeJsCliHost(process.cwd(), {
   showProgress: progress.show,
   terminal: { colors: shouldUseColors(), columns: getTerminalWidth(), isAscii: lacksUnicode() },
   readStdin,
+  inspectStdin: () => inspectOpenFile(0),
   openStdin: () => process.stdin,
   startLanguageServer: async () => {
     loadServer('server.cjs')

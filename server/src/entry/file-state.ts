@@ -1,7 +1,8 @@
 /** Tells how old a file is, and how Git sees it. Saved output has no time of its own, so these stand for one. */
 
-import { statSync } from 'node:fs'
+import { existsSync, fstatSync, readlinkSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import type { StdinFile } from '../cli/host.ts'
 import { hasSameLines } from '../core/source/line-ends.ts'
 import type { FileState } from '../core/workspace/workspace-options.ts'
 import { createIgnoreMatcher, relativePath } from './disk-files.ts'
@@ -19,7 +20,7 @@ export function readFileState(path: string, text: string): FileState | undefined
   const stats = statSync(path, { throwIfNoEntry: false })
   if (!stats) return undefined
 
-  const ageSeconds = (Date.now() - Math.floor(stats.mtimeMs)) / 1000
+  const ageSeconds = toAge(stats.mtimeMs)
   const realPath = resolveRealPath(path)
   const root = findRepositoryRoot(dirname(realPath))
   // GIT_DIR may name a repository that is elsewhere.
@@ -31,6 +32,18 @@ export function readFileState(path: string, text: string): FileState | undefined
 
   const isTracked = createTrackingLookup(root)(realPath) === 'entry'
   return { ageSeconds, git: isTracked ? 'unchanged' : 'unknown', mayBeCheckedOut: true }
+}
+
+const toAge = (modifiedMillis: number): number => (Date.now() - Math.floor(modifiedMillis)) / 1000
+
+/** Returns undefined for a pipe or a terminal. Only Linux tells the path of an open file. */
+export function inspectOpenFile(descriptor: number): StdinFile | undefined {
+  const stats = fstatSync(descriptor, { bigint: true })
+  if (!stats.isFile()) return undefined
+
+  const link = `/proc/self/fd/${descriptor}`
+  const path = existsSync(link) ? readlinkSync(link) : undefined
+  return { id: `${stats.dev}:${stats.ino}`, ageSeconds: toAge(Number(stats.mtimeMs)), path }
 }
 
 /** A repository without an index has checked nothing out. One that is out of reach may have done so at any time. */

@@ -13,6 +13,7 @@ import { err, ok, type Result } from '../control-flow/result.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
 import type { Surface } from '../format/text.ts'
 import { listAnsweredClusters } from '../model/cluster/assumed-layout.ts'
+import type { StandaloneMesh } from '../model/mesh/standalone-meshes.ts'
 import { addFailureAdvice, type FailureAdvice } from '../remedies/reported-remedies.ts'
 import type { Verdict } from '../simulation/assessment/assess-request.ts'
 import { addDownNodes } from '../simulation/assessment/down-node-impact.ts'
@@ -245,17 +246,21 @@ export function* buildFailureReportTask(
     pages.push(page)
   }
 
-  const meshes = selectedMeshes.flatMap(mesh => {
-    const failure = resolveMeshFailure(mesh, lose)
-    const isAffected = lose.length === 0 || failure.hosts.size + failure.tunnels.size > 0
-    return isAffected ? [buildMeshFailureReport(mesh, failure, snapshot)] : []
-  })
+  const meshes = selectedMeshes.flatMap(mesh => reportAffectedMesh(mesh, lose, snapshot) ?? [])
 
   const isIncomplete = request.requireComplete === true && !snapshot.coverage.complete
-  const gate = request.failOnOutage ? { gate: buildOutageGate(pages, toScenarioOptions(request), isIncomplete) } : {}
+  const gate = request.failOnOutage
+    ? { gate: buildOutageGate(pages, toScenarioOptions(request), isIncomplete, snapshot) }
+    : {}
   const unsimulated = omitSimulatedClients(snapshot, selected, request.requireComplete)
   const hasOthers = listAnsweredClusters(snapshot).length > 1
   return ok({ report: { version: 1, clusters, meshes, coverage: unsimulated, ...gate }, pages, surface, hasOthers })
+}
+
+function reportAffectedMesh(mesh: StandaloneMesh, lose: readonly string[], snapshot: Snapshot) {
+  const failure = resolveMeshFailure(mesh, lose)
+  const isAffected = lose.length === 0 || failure.hosts.size + failure.tunnels.size > 0
+  return isAffected ? buildMeshFailureReport(mesh, failure, snapshot) : undefined
 }
 
 /** Returns the full form of each target. One that only a mesh without Cassandra has is left out. */

@@ -12,7 +12,9 @@ import {
   listFailureHints,
   listPassNotes,
 } from '../simulation/wording/gate-messages.ts'
+import { describeOtherFiles } from '../simulation/wording/other-files.ts'
 import { declareMovedTraffic, type TrafficDeclaration } from '../simulation/wording/traffic-workloads.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
 import { buildReportListBlock, type ReportBlock, type ReportStatusLine } from './document.ts'
 
 export interface OutageGate {
@@ -39,6 +41,7 @@ export function buildOutageGate(
   inputs: readonly GatedFailure[],
   options: ScenarioOptions,
   isIncomplete: boolean,
+  { getFileState }: Partial<Pick<Snapshot, 'getFileState'>> = {},
 ): OutageGate {
   const checked = inputs.map(input => ({ input, obstacles: listGateObstacles(input, options) }))
   const isSafe =
@@ -59,9 +62,13 @@ export function buildOutageGate(
         .filter(({ kind }) => kind !== 'assumed-nodes' || completed.length < 2)
         // The declaration covers the assumed clients too.
         .filter(({ kind }) => kind !== 'assumed-switch' || !input.assessment.trafficMovesTo)
-      return [...input.refusals, ...describeGateProblems(input, own), ...offerTunnelFault(input)].map(
-        reason => prefix + reason,
-      )
+      const problems = describeGateProblems(input, own)
+      const dependsOnStates = input.assessment.result !== 'ok' || own.some(obstacle => 'nodes' in obstacle)
+      const sources =
+        dependsOnStates && !options.allUp
+          ? describeOtherFiles(input.subject.scenario.cluster, file => getFileState?.(file)?.ageSeconds)
+          : []
+      return [...input.refusals, ...problems, ...sources, ...offerTunnelFault(input)].map(reason => prefix + reason)
     }),
     ...(completed.length > 1
       ? [msg`Clusters ${names}: ${describeObstacle({ kind: 'assumed-nodes' }, completed[0]!)}`]

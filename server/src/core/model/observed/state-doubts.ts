@@ -2,7 +2,7 @@
 
 import { dirName } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
-import type { ClusterOutput } from '../../syntax/saved-output/saved-output.ts'
+import type { ClusterOutput, NodeRecord } from '../../syntax/saved-output/saved-output.ts'
 import { findShortNameKey, getKeyKind, toHostKey } from './identity-keys.ts'
 import { listHostHints } from './keyed-outputs.ts'
 import type { NodeRecords } from './match-records.ts'
@@ -75,6 +75,24 @@ export function findStoppedTransport({ views, mode }: ObservedNode): Span | unde
 export const isUnreachableJoiner = ({ mode, state, views }: ObservedNode): boolean =>
   mode === 'joining' &&
   (state === 'down' || views.some(({ record }) => record.state?.value === 'unknown' && record.mode === 'joining'))
+
+/** Finds the `?` of a node whose state no other output gives. A node that has restarted may show a dead one so. */
+export function findQuestionMark(node: ObservedNode | undefined): Span | undefined {
+  if (node?.state !== 'unknown' || node.doubt || node.isReplacement || isUnreachableJoiner(node)) return undefined
+  return node.views.find(({ record }) => record.state?.value === 'unknown')?.record.state?.span
+}
+
+/** Checks whether one output shows a node as down, changing, or without gossip or native transport. */
+export const showsTrouble = ({
+  state,
+  mode = 'normal',
+  isGossipActive,
+  isNativeTransportActive,
+}: NodeRecord): boolean =>
+  state?.value === 'down' ||
+  mode !== 'normal' ||
+  isGossipActive?.value === false ||
+  isNativeTransportActive?.value === false
 
 function countsMoreChanges({ changingCount = 0 }: ClusterOutput, { members }: StateEvidence): boolean {
   return changingCount > members.filter(({ mode }) => mode !== 'normal').length

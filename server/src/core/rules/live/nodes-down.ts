@@ -7,8 +7,8 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findReplacement, hasAddress } from '../../model/node/replacement.ts'
-import { compareMemberCounts } from '../../model/observed/cluster-membership.ts'
-import { findUnansweredView, isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
+import { compareMemberCounts, listObservedNodes } from '../../model/observed/cluster-membership.ts'
+import { findQuestionMark, findUnansweredView, isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
 import type { Verdict } from '../../simulation/assessment/assess-request.ts'
 import { type DownNodeImpact, evaluateDownNodes } from '../../simulation/assessment/down-node-impact.ts'
 import type { DownNodeAdvice } from '../../simulation/recovery/down-node-advice.ts'
@@ -20,7 +20,7 @@ import { describeReplacing } from '../../simulation/scenario/saved-state.ts'
 import { assumedKeyspaceName, buildScenario, type Scenario } from '../../simulation/scenario/scenario.ts'
 import { countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
 import { requestOperationNouns } from '../../simulation/wording/operation-nouns.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
 export default defineRule({
   id: 'live/nodes-down',
@@ -31,7 +31,7 @@ export default defineRule({
   title: 'nodes that are down in saved nodetool output',
   description: joinParagraphs(
     joinSentences(
-      'Reports the nodes that are down in saved nodetool output.',
+      'Reports the nodes that are down in saved nodetool output, or whose state it shows as `?`.',
       'Also shows which requests fail because of them, and which nodes are unsafe to restart.',
     ),
     'The rule uses the consistency levels of your clients. If it finds none for a keyspace, it assumes LOCAL_QUORUM.',
@@ -101,6 +101,8 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
 `,
   *check(cluster) {
     if (!cluster.observed) return
+    yield* checkUnknownStates(cluster)
+
     const scenario = buildScenario(cluster, { strict: 'other' })
     const { down } = scenario.savedState!
     const [first] = down
@@ -160,6 +162,23 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
     }
   },
 })
+
+function* checkUnknownStates(cluster: Cluster): Iterable<Violation> {
+  const nodes = listObservedNodes(cluster).filter(({ observed }) => findQuestionMark(observed))
+  const [first] = nodes
+  if (!first) return
+
+  yield {
+    span: findQuestionMark(first.observed)!,
+    effect: 'breaks-later',
+    headline: text`[Node|Nodes] ${nodes} may be down, because saved nodetool output shows [its|their] state as \`?\``,
+    detail: 'A node that has restarted can show a dead node in this way.',
+    help: 'Run `nodetool status` on another node, and restart no node until the state is known',
+    entities: [first],
+    relatedEntities: nodes,
+    cause: 'unknown state',
+  }
+}
 
 function describeDownNodes(down: readonly Node[], failing: readonly DownNodeImpact[]) {
   const [first] = down as [Node]

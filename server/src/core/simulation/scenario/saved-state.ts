@@ -9,7 +9,7 @@ import type { Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
 import { isPartlyObserved } from '../../model/observed/cluster-membership.ts'
 import type { StateDoubt } from '../../model/observed/observed.ts'
-import { hasGossipOff, isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
+import { findQuestionMark, hasGossipOff, isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, pastedFileName } from '../../source/source-file.ts'
 
@@ -22,6 +22,8 @@ export interface SavedState {
   readonly ignored: readonly Node[]
   /** The nodes whose state no output gives, or whose state is in doubt. */
   readonly assumedUp: readonly Node[]
+  /** Those of them that the output shows as `?N`, and that may be dead. */
+  readonly possiblyDown: readonly Node[]
   /** The nodes that are joining, leaving or moving. */
   readonly changing: readonly Node[]
   /** The joining nodes that may be replacing a dead node, as far as the output shows. */
@@ -57,6 +59,7 @@ export function getSavedState(cluster: Cluster, allUp: boolean): SavedState | un
     down: allUp ? [] : down,
     ignored: allUp ? down : [],
     assumedUp: allUp ? [] : nodes.filter(node => node.observed?.state !== 'up' && !isOutOfService(node)),
+    possiblyDown: allUp ? [] : nodes.filter(node => findQuestionMark(node.observed) && !isOutOfService(node)),
     changing: nodes.filter(node => (node.observed?.mode ?? 'normal') !== 'normal'),
     possibleReplacements: allUp ? [] : nodes.filter(mayBeReplacement),
     isPartial: isPartlyObserved(cluster),

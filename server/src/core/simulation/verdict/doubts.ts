@@ -77,7 +77,7 @@ export type Doubt =
   | { readonly reason: 'unseen-requests'; readonly levels: readonly ConsistencyLevel[] }
   | { readonly reason: 'unmatched-datacenters'; readonly entries: readonly UnmatchedDatacenter[] }
   | { readonly reason: 'unknown-place'; readonly nodes: readonly string[] }
-  | { readonly reason: 'stalled-join' | 'unanswered'; readonly nodes: readonly string[] }
+  | { readonly reason: 'stalled-join' | 'unanswered' | 'unknown-state'; readonly nodes: readonly string[] }
   | {
       readonly reason: 'unknown-zones' | 'unknown-racks' | 'possible-gateway' | 'missing-peers' | 'missing-keys'
       readonly nodes: readonly string[]

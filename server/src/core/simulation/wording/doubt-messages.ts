@@ -207,6 +207,10 @@ const describeNodeDoubt = {
     cause: msg`[node|nodes] ${nodes} [is|are] up in \`nodetool status\` but [answers|answer] no request`,
     help: 'Coordinators still wait for such a node, and writes may not reach it. Check the MTU between the nodes.',
   }),
+  'unknown-state': (nodes: readonly string[]): DoubtText => ({
+    cause: msg`[node|nodes] ${nodes} may be down ([its|their] saved state is \`?\`)`,
+    help: 'Save the output of `nodetool status` on another node.',
+  }),
   'unknown-place': (nodes: readonly string[]): DoubtText => ({
     cause: msg`no file gives the datacenter of [node|nodes] ${nodes}`,
   }),
