@@ -13,6 +13,7 @@ import {
   type ExecutionProfile,
 } from '../model/client/client.ts'
 import { absent } from '../source/fact.ts'
+import { redactLogins } from '../source/redact-secrets.ts'
 import { getCommonFolder } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
 import type { RevisionChange } from './change.ts'
@@ -61,7 +62,9 @@ export const listDisplayedSettings = memoize((client: Client): ReadonlyMap<strin
     [
       'contact-points',
       {
-        text: [...points.sort(), ...(client.hasUnknownContactPoints ? ['unknown'] : [])].join(', ') || 'not set',
+        text:
+          [...points.map(redactLogins).sort(), ...(client.hasUnknownContactPoints ? ['unknown'] : [])].join(', ') ||
+          'not set',
         spans: contactPoints.flatMap(({ span, port }) => [span, ...display(port).spans]),
       },
     ],
