@@ -46,6 +46,7 @@ describe('an edit that adds a datacenter and replicates to it', () => {
 
   test.each([
     ['staging has the same cluster name', staging],
+    ['another keyspace has a variable RF', variableFactor],
   ])('is out of order although %s', async (_, others) => {
     expect(await run({ ...production, ...others }, edit, 'diff')).toContain('change/steps-out-of-order')
   })

@@ -61,12 +61,13 @@ export function resolveNewDatacenter(request: PlanRequest, state: PlanClusterSta
     ...listUnknownKeyspaces(needed),
     ...(state.typed ? listUnsettledKeyspaces(state.typed.change) : []),
   ])
-  if (refusal !== undefined) return err(refusal)
+  // A change review prints no steps, and must still see their order.
+  if (refusal !== undefined && !request.ignoresAssumptions) return err(refusal)
 
   const simple = new Map(listSimpleKeyspaces(cluster))
   if (request.ignoresAssumptions && !findKeyspace(cluster, authKeyspaceName)) simple.delete(authKeyspaceName)
   const unknownDatacenters = simple.size > 0 ? validateDatacentersKnown(cluster) : undefined
-  if (unknownDatacenters !== undefined) return err(unknownDatacenters)
+  if (unknownDatacenters !== undefined && !request.ignoresAssumptions) return err(unknownDatacenters)
 
   // Nodes that have joined may already own data of a SimpleStrategy keyspace, so their datacenter needs replicas too.
   const converted = spreadFactors(simple, cluster.datacenters)

@@ -71,7 +71,7 @@ export function* recognizeProcedures(
 ): Task<readonly RecognizedProcedure[]> {
   const candidates = [...groupBy(listCandidateProcedures(change), ({ name }) => name).values()]
     .flatMap(alike => alike.slice(0, maxCandidatesPerProcedure))
-    .filter(candidate => candidate.refusal === undefined && isApplicable(candidate, change))
+    .filter(candidate => isApplicable(candidate, change))
     .map(({ name, request }): Request => ({ name, request: { ...request, ignoresAssumptions: true } }))
     .concat(listLeavingDatacenters(change))
   const recognized = yield* mapTasks(candidates, candidate => matchProcedure(candidate, change, before, after))
@@ -140,6 +140,9 @@ function* matchProcedure(
   })
 
   const isOutOfOrder = done.size > 1 || steps.some(({ state }) => state === 'missing')
+  // A plan that is refused still shows a wrong order, but must not invite its next step.
+  if (!isOutOfOrder && !getProcedure(name).plan({ ...request, ignoresAssumptions: false }, start).ok) return undefined
+
   return {
     name,
     title: outline.title,
