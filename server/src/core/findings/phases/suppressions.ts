@@ -12,6 +12,7 @@ import {
   type SuppressionComment,
 } from '../../project-config/suppression-comment.ts'
 import { allRules } from '../../rules/all-rules.ts'
+import { severities } from '../../rules/effect.ts'
 import type { AnyRule, Severity, Violation } from '../../rules/rule.ts'
 import expired, { reportExpiredSuppression } from '../../rules/suppressions/expired.ts'
 import invalidDate from '../../rules/suppressions/invalid-date.ts'
@@ -321,12 +322,18 @@ export function resolveSeverity(config: ProjectConfig, finding: RawFinding): Sev
 
 export function findConfiguredSeverity(config: ProjectConfig, finding: RawFinding): Severity | 'off' | undefined {
   if (config.rules.size === 0) return undefined
-  const [own, ...formers] = listForms(finding).map(({ rule }) =>
-    listSelectors(rule)
-      .map(id => config.rules.get(id)?.value as Severity | 'off' | undefined)
-      .find(Boolean),
-  )
-  return own ?? (formers.includes('off') ? 'off' : undefined)
+
+  // An id comes before a group, and the present rule before its former ones, of which the most severe counts.
+  for (const select of [listRuleIds, listSelectors]) {
+    const [own, ...formers] = listForms(finding).map(({ rule }) =>
+      select(rule)
+        .map(id => config.rules.get(id)?.value as Severity | 'off' | undefined)
+        .find(Boolean),
+    )
+    const configured = own ?? [...severities, 'off' as const].find(severity => formers.includes(severity))
+    if (configured) return configured
+  }
+  return undefined
 }
 
 /** Returns the finding with its configured severity, or an empty list if foretell.yaml turns its rule off. */
