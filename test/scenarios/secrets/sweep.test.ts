@@ -266,6 +266,7 @@ test.each([
   ['cassandra.yaml', 'made_up_limit: 64MiB/s', '64MiB/s'],
   ['cassandra.yaml', 'internode_compression: datacentre', 'datacentre'],
   ['cassandra.yaml', 'role_manager:\n  class_name: org.acme.Roles\n  parameters: { login: hidden }', 'org.acme.Roles'],
+  ['wg0.conf', 'PostUp = ip route add 10.7.0.0/24 dev %i\nMTUU = 1', 'ip route add 10.7.0.0/24'],
   ['jvm-server.options', '-XX:+UseBMI2Instructions', 'UseBMI2Instructions'],
   ['wg0.conf', 'PostUp = wg set %i private-key /etc/wireguard/wg0.key\nMTUU = 1', '/etc/wireguard/wg0.key'],
 ])('in %s, %j is still shown', async (file, lines, value) => {

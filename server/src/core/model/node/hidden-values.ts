@@ -61,17 +61,22 @@ function maskLine(line: string, above: string, { file, start: offset }: Span, is
   if (exemptPattern.test(line)) return line
   const place = findPlace(file)
   if (!place && !isRendered(file) && isInSecretStore(createSpan(file, offset, offset))) {
-    const [key = ''] = /^[\s-]{0,99}[\w.-]{1,200} ?[:=]/.exec(line) ?? []
+    const [key = ''] = /^[ -]{0,99}\w[\w.-]{0,199} ?[:=]/.exec(line) ?? []
     return key + maskSecret(line.slice(key.length))
   }
 
   // Outside the values that are allowed, nothing is known about a word.
   let masked = place ? maskMachineMade(line) : line
+  let hiddenUpTo = 0
   for (const value of [...listKeyedValues(line, above, place), ...listJavaOptions(line, file)]) {
     const { start, text } = value
     const span = isWritten ? createSpan(file, offset + start, offset + start + text.length) : undefined
-    const shown = mayShow({ ...value, span, isQuoted: true }) ? text : maskValue(text)
-    masked = masked.slice(0, start) + shown + masked.slice(start + text.length)
+    if (start < hiddenUpTo) continue
+
+    // What looks like a key or an option inside a hidden value is a part of it.
+    const isShown = mayShow({ ...value, span, isQuoted: true })
+    if (!isShown) hiddenUpTo = start + text.length
+    masked = masked.slice(0, start) + (isShown ? text : maskValue(text)) + masked.slice(start + text.length)
   }
   return masked
 }
@@ -86,7 +91,7 @@ const maskValue = (text: string): string =>
     .join('')
 
 const linePattern = /^([ \t#-]{0,99})(?:["']?([A-Za-z_][\w.-]{0,199})["']?( {0,40}[:=][ \t]{0,40}|[ \t]{1,40}(?=\S)))?/
-const flowPairPattern = /(\w{1,99})["']?: {1,40}("[^"]{0,4000}"|'[^']{0,4000}'|[^,{}[\]\r\n]{0,4000})/g
+const flowKeyPattern = /\b(\w{1,99})["']?: {1,40}/g
 const commandKeyPattern = /archive_command$|^(?:Pre|Post)(?:Up|Down)$/i
 
 function listKeyedValues(line: string, above: string, filePlace: PlacedValue['place'] | undefined): LineValue[] {
@@ -116,9 +121,10 @@ function listSettingValues(line: string, value: string, isKey: boolean, sections
   const toValue = (keys: readonly string[], text: string, start: number) =>
     ({ place: 'setting', key: [...sections, ...keys].join('.'), text, start }) as const
   if (/^\[? ?\{(?!\{)/.test(value))
-    return Array.from(value.matchAll(flowPairPattern), ({ 0: pair, 1: key, 2: inner, index }) => {
+    return Array.from(value.matchAll(flowKeyPattern), ({ 0: pair, 1: key, index }) => {
       const parents = line.slice(0, start + index).includes('parameters') ? ['parameters'] : []
-      return toValue([...parents, key!], inner!, start + index + pair.length - inner!.length)
+      const [inner] = /^(?:"[^"]*"?|'[^']*'?|[^,{}[\]]*)/.exec(value.slice(index + pair.length))!
+      return toValue([...parents, key!], inner, start + index + pair.length)
     })
 
   // A line without a key is an item or a continuation, unless it is a parameter that has lost its colon.
@@ -143,15 +149,21 @@ function listSections(indent: string, above: string, place: 'setting' | undefine
   return place && keys
 }
 
-/** The command of `-XX:OnError` goes on after a space. */
-const javaOptionPattern =
-  /(?<![\w-])(?:(-XX:On\w{1,99})=("?(?:(?! -[DX])[^"\r\n]){0,4000})|(-[A-Za-z][^\s="']{0,200})=("[^"\r\n]{0,4000}|'[^'\r\n]{0,4000}|[^\s"']{0,4000}))/g
-
 function listJavaOptions(line: string, { path }: SourceFile): LineValue[] {
   // An option that has lost its dash is still one.
   const lacksDash = /^[A-Za-z]/.test(line) && detectFileKindByName(path) === 'jvm-options'
-  return Array.from((lacksDash ? `-${line}` : line).matchAll(javaOptionPattern), match => {
-    const [key, text] = match[1] ? [match[1], match[2]!] : [match[3]!, match[4]!]
-    return { place: 'java-option', key, text, start: match.index + key.length + Number(!lacksDash) }
+  const text = lacksDash ? `-${line}` : line
+
+  return [...text.matchAll(/[^\s="']+=?/g)].flatMap(({ 0: word, index }): LineValue | [] => {
+    const dash = word.endsWith('=') ? word.search(/(?<![\w-])-[A-Za-z]/) : -1
+    if (dash < 0) return []
+
+    // The command of `-XX:OnError` goes on after a space.
+    const [key, start] = [word.slice(dash, -1), index + word.length]
+    const rest = text.slice(start, start + maxKeyDistance)
+    const [value] = key.startsWith('-XX:On')
+      ? /^"?[^"\r\n]*/.exec(rest.split(/ -[DX]/)[0]!)!
+      : /^(?:"[^"\r\n]*|'[^'\r\n]*|[^\s"']*)/.exec(rest)!
+    return { place: 'java-option', key, text: value, start: start - Number(lacksDash) }
   })
 }

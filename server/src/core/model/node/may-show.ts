@@ -12,6 +12,7 @@ import { getSettingsCatalog, listSeriesWithSetting } from '../../catalog/setting
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import { wireguardKeyDocs } from '../../catalog/wireguard-keys-prose.ts'
 import { unique } from '../../collections/lists.ts'
+import { parseIpPrefix } from '../../ip/ip-network.ts'
 import { isHarmlessValue, isSecretValue } from '../../source/redact-secrets.ts'
 import type { Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
@@ -72,7 +73,7 @@ export function hideSettingParts(node: Node, key: string, value: SettingValue, o
 function isKnownPlace({ place, key, text, isQuoted }: PlacedValue): boolean {
   switch (place) {
     case 'wireguard':
-      if (keyFilePattern.test(text)) return true
+      if (keyFilePattern.test(text) || text.split(' ').every(isNetworkWord)) return true
       return takesNoCommand(
         key,
         wireguardKeyDocs.map(doc => doc.key),
@@ -106,6 +107,17 @@ const ownPropertyPattern = /^-D(?:cassandra|javax?|jdk|sun|com\.sun)\./
 
 /** The part of a hook that names the file of a key. */
 const keyFilePattern = /^(?:private|preshared)-key [\w./%@-]{1,200};?$/
+
+/** A hook that only adds a route or opens a port has no room for a secret. Fixes write such hooks. */
+const networkWords = new Set(
+  [
+    'ip route add replace del dev via %i wg0 sysctl net.ipv4.ip_forward=1',
+    'iptables ip6tables INPUT FORWARD tcp udp --dport ACCEPT DROP REJECT',
+  ].flatMap(line => line.split(' ')),
+)
+
+const isNetworkWord = (word: string): boolean =>
+  networkWords.has(word) || /^(?:-\w|\d{1,5})$/.test(word) || parseIpPrefix(word) !== undefined
 
 const quantityPattern = /^["']?\d{1,12} ?(?:[nuµm]?s|[mhd]|(?:[KMG]i)?B(?:\/s)?)["']?$/i
 
