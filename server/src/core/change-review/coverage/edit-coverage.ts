@@ -38,6 +38,7 @@ import { describeEdits } from './describe-edits.ts'
 import { createExplainedOffsets, type ExplainedOffsets, revisionSides } from './explained-offsets.ts'
 import type { FileEdit } from './file-edits.ts'
 import { isHarmlessEdit } from './harmless-edits.ts'
+import { createGroupEditTest } from './inventory-edits.ts'
 import type { OutlineEdit } from './outline.ts'
 import { createRenderedEditTest } from './rendered-edits.ts'
 import { listPatchEdits, listSupportingEdits } from './supporting-edits.ts'
@@ -80,9 +81,10 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
   const explained = collectExplainedOffsets(review, compared.edits, embeddedEdits)
   const getRenderedTest = lazy(() => createRenderedEditTest(context, compared.isWhole))
   const isMembershipEdit = createMembershipFilter(changes)
+  const isGroupEdit = createGroupEditTest(comparison)
   const isHostEdit = createHostFilter(comparison)
   const findUnexplained = (edit: FileEdit): readonly FileEdit[] => {
-    if (isMembershipEdit(edit) || isHostEdit(edit) || needsNoReview(edit)) return []
+    if (isMembershipEdit(edit) || isGroupEdit(edit) || isHostEdit(edit) || needsNoReview(edit)) return []
     if (isImageVariableEdit(edit, comparison, context.files)) return []
     const parts = splitEdit(edit)
     if (!parts) return explained.explains(edit) || getRenderedTest()(edit) ? [] : [edit]
