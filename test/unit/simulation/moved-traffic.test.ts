@@ -36,6 +36,16 @@ function analyze(files: Files): Snapshot {
   return workspace.snapshot()
 }
 
+test.each([
+  ['6.0', 'dc:east', true],
+  ['6.0', 'rack:east/a', false],
+  ['5.0', 'dc:east', false],
+])('on %s, the loss of %s puts the metadata service in doubt: %s', async (version, target, isInDoubt) => {
+  const text = await runText({ ...cluster, 'foretell.yaml': `cassandra: "${version}"\n` }, `simulate --lose ${target}`)
+  expect(text).toMatch(/^OK /)
+  expect(/majority of the\s+cluster\s+metadata\s+service/.test(text)).toBe(isInDoubt)
+})
+
 test('an application in each site gets a WARN, and programs still see a failure', async () => {
   expect(await runText(everywhere, 'simulate --lose dc:east')).toMatch(/^WARN .*works if its traffic moves to west/)
   expect(await simulate(everywhere, '--lose dc:east')).toMatchObject({ result: 'fails', trafficMovesTo: ['west'] })
