@@ -26,12 +26,11 @@ test.each([
   expect(checkDataSafety(start, stripped).join()).toContain(risk)
 })
 
-test.each([
-  ['4.1', true],
-  ['5.0', false],
-])('on %s, advises to resume a failed bootstrap: %s', (version, resumes) => {
+test.each(['4.1', '5.0'])('on %s, a failed bootstrap starts again, and is not resumed', version => {
   const state = buildCluster({ nodes: [3], keyspaces: { shop: [3] }, version })
-  expect(planText(state, 'add-node', '--new n1=10.20.1.9,r1').includes('bootstrap resume')).toBe(resumes)
+  const text = planText(state, 'add-node', '--new n1=10.20.1.9,r1')
+  expect(text).toMatch(/Retry .* stop it as the undo of this step says, and start again/)
+  expect(text).not.toContain('bootstrap resume')
 })
 
 test('the headline covers reads that the plan moves to ALL', () => {

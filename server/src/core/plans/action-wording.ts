@@ -5,7 +5,7 @@ import { hasExactlyOneNode } from '../model/cluster/single-node.ts'
 import { formatNames } from './name-lists.ts'
 import type { PrintableStep } from './plan.ts'
 import type { PlanStepAction } from './procedure.ts'
-import { listOwnUndo } from './step-actions.ts'
+import { isStreaming, listOwnUndo } from './step-actions.ts'
 
 /** A node's own `nodetool status` shows it as UN even while it is drained or the other nodes cannot reach it. */
 export const restartCheck: string = joinSentences(
@@ -26,7 +26,10 @@ export function describeVerification({ kind, verify }: PlanStepAction, step: Pri
 
 /** Describes the undo of one action in a paragraph. */
 export function describeUndo(action: PlanStepAction): string | undefined {
-  const text = action.undo === undefined ? undefined : joinSentences(...listOwnUndo(action).map(describeAction))
+  const text =
+    action.undo === undefined
+      ? undefined
+      : joinSentences(...listOwnUndo(action).flatMap(own => [describeAction(own), isStreaming(own) && own.retry]))
   if (action.isIrreversible) return joinSentences('This cannot be undone.', text)
   return text === '' ? 'There is nothing to undo.' : text
 }

@@ -1,5 +1,6 @@
 /** Checks and precautions on the running cluster that several procedures share. */
 
+import { joinSentences } from '../format/message-template.ts'
 import { nodetoolCommands } from './operator-commands.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStepAction } from './procedure.ts'
 import { formatHintCoverage } from './step-outage.ts'
@@ -39,6 +40,28 @@ export function describeRepairAfterDowntime(state: PlanClusterState, node: strin
   return hintCoverage === undefined
     ? `Run \`nodetool repair -full\` on ${subject} afterward, because hints may not cover the writes that it missed.`
     : `If ${subject} was unreachable for more than ${hintCoverage}, run \`nodetool repair -full\` on it once it is up.`
+}
+
+const failedStartRemedies = {
+  files: 'restore its previous configuration',
+  undo: 'follow the Undo on it',
+  cause: 'correct the cause',
+}
+
+/** What to do about a node that does not start. `cause` is for a step that has no way back. */
+export type FailedStartRemedy = keyof typeof failedStartRemedies
+
+/** The Retry of every restart. */
+export function describeFailedStart(
+  state: PlanClusterState,
+  node: string,
+  remedy: FailedStartRemedy = 'files',
+): string {
+  return joinSentences(
+    'If a node does not start, restart no other node.',
+    `Read its system.log, and ${failedStartRemedies[remedy]}.`,
+    describeRepairAfterDowntime(state, node, 'the node'),
+  )
 }
 
 export const resumeRepairsAction: PlanStepAction = {

@@ -3,6 +3,7 @@
  * data-safety check sees what the operator will run.
  */
 
+import { isSince } from '../catalog/cassandra-version.ts'
 import type { DataOperation } from '../changes/data-operation.ts'
 import { quoteShellWord } from '../format/escape.ts'
 import { code, joinSentences } from '../format/message-template.ts'
@@ -10,14 +11,13 @@ import { formatList } from '../format/text-format.ts'
 import type { Cluster, Datacenter } from '../model/cluster/cluster.ts'
 import type { RfByDatacenter } from '../model/keyspace/plain-factors.ts'
 import type { Node } from '../model/node/node.ts'
-import { formatDecommission, formatRemoveNode } from '../simulation/recovery/leaving-nodes.ts'
+import { formatRemoveNode } from '../simulation/recovery/leaving-nodes.ts'
 import { knownValue } from '../source/fact.ts'
 import { formatNames, formatNodes } from './name-lists.ts'
 import { nodetoolCommands, quoteCqlName } from './operator-commands.ts'
 import type { PlanRequest, PlanStepAction } from './procedure.ts'
 import { findKeyspace, findRfByDatacenter, isMappedTo } from './replication-edits.ts'
-import { describeStreamingRetry } from './stop-joining-node.ts'
-import { describeRebuildRetry } from './streamed-ranges.ts'
+import { buildRebuildRetry } from './streamed-ranges.ts'
 
 export const listNames = (items: readonly { readonly name: string }[]): readonly string[] =>
   items.map(({ name }) => name)
@@ -111,7 +111,7 @@ export function buildRebuildAction(
     on: `each node of datacenter ${target}`,
     command: `nodetool rebuild ${option}-- ${quoteShellWord(source)}`,
     verify: `The command exits with status 0. ${describeRebuildCheck(cluster, data)}`,
-    retry: describeRebuildRetry(cluster.version.series),
+    ...buildRebuildRetry(cluster.version.series),
     undo: [{ kind: 'do', instruction: leave }, buildRepairAction(cluster, keyspace)],
     data,
   }
@@ -128,22 +128,6 @@ export function buildCleanupAction(nodes: readonly Node[], on: string, keyspace?
     undo: 'A cleanup deletes the data that a node no longer owns.',
     isIrreversible: true,
     data: { kind: 'cleanup', keyspaces, nodes: listNames(nodes) },
-  }
-}
-
-/** `isForced` lets a node leave although its datacenter then has fewer nodes than a replication factor. */
-export function buildDecommissionAction(
-  nodes: readonly { readonly name: string }[],
-  isForced: boolean,
-): PlanStepAction {
-  return {
-    kind: 'run',
-    on: `${formatNodes(nodes)}${nodes.length === 1 ? '' : ', one at a time'}`,
-    command: formatDecommission(isForced),
-    verify: `On another node, ${code(nodetoolCommands.status)} no longer lists it.`,
-    undo: 'To bring a node back, empty its data directories and add it as a new node.',
-    isIrreversible: true,
-    data: { kind: 'decommission', nodes: listNames(nodes), isForced },
   }
 }
 
@@ -172,6 +156,7 @@ export function listRemoveNodeActions(
   isForced: boolean,
   hostIds: PlanRequest['hostIds'],
 ): readonly PlanStepAction[] {
+  const hasMetadataService = isSince(cluster.version.series, '6.0')
   const build = (group: readonly Node[], on: string, hostId: string): PlanStepAction => ({
     kind: 'run',
     on,
@@ -179,7 +164,12 @@ export function listRemoveNodeActions(
     verify: joinSentences(
       `${code(nodetoolCommands.status)} no longer lists the dead node.`,
       '`nodetool removenode status` shows the progress.',
+      !hasMetadataService && 'The command also succeeds if a stream fails, so never skip the repair.',
     ),
+    // `force` drops every leaving node, also one that is being decommissioned (forceRemoveCompletion).
+    retry: hasMetadataService
+      ? "If it fails, run `nodetool abortremovenode --node HOST_ID` with the dead node's ID, and repeat the command."
+      : 'If it still waits although no node streams or shows as UL, run `nodetool removenode force` on the same node.',
     undo: 'A removed node can join again only with empty data directories.',
     isIrreversible: true,
     data: { kind: 'remove-node', nodes: listNames(group) },
@@ -190,8 +180,11 @@ export function listRemoveNodeActions(
   return [build(nodes, `one live node, for ${names}, with its Host ID from \`nodetool status\``, 'HOST_ID')]
 }
 
-/** Builds the first start of a node that streams its data, as a new node or in place of a dead one. */
-export function buildStreamingStartAction(cluster: Cluster, node: string, option?: string): PlanStepAction {
+/**
+ * Builds the first start of a node that streams its data, as a new node or in place of a dead one. Its Retry never
+ * resumes, because that skips what was written in between.
+ */
+export function buildStreamingStartAction(node: string, option?: string): PlanStepAction {
   const withOption = option === undefined ? '' : ` and the JVM option ${code(option)}`
   return {
     kind: 'do',
@@ -200,6 +193,7 @@ export function buildStreamingStartAction(cluster: Cluster, node: string, option
       `${code(nodetoolCommands.netstats)} on it shows "Mode: NORMAL".`,
       `On another node, ${code(nodetoolCommands.status)} shows it as UN, with its share of the Load.`,
     ),
-    retry: describeStreamingRetry(cluster),
+    retry: 'If streaming fails or the new node exits, stop it as the undo of this step says, and start again.',
+    retryData: [{ kind: 'start-empty', nodes: [node] }],
   }
 }

@@ -2,7 +2,7 @@
  * Runs the data-safety check on the steps of a plan, from each step's files and the typed fields of its actions.
  *
  * Besides the plan itself, it walks the detours that the plan offers: stop after any step, undo any number of steps in
- * reverse, and start again from there.
+ * reverse, and start again from there. stream-safety.ts adds the detour of a stream that fails and is retried.
  */
 
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
@@ -24,7 +24,7 @@ import { code } from '../format/message-template.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { PlanClusterState, PlanStepAction } from './procedure.ts'
 import { hasIrreversibleAction, listUndoActions } from './step-actions.ts'
-import { assumeStreamedRanges, checkRebuild, type StreamedRanges, updateStreamedRanges } from './streamed-ranges.ts'
+import { advanceStreamHistory, assumeStreamHistory, type StreamHistory } from './stream-safety.ts'
 import { getFormerName } from './typed-edit.ts'
 
 interface StepWithActions {
@@ -36,7 +36,7 @@ interface StepWithActions {
 interface Position {
   readonly series: VersionSeries
   readonly states: ReplicaStates
-  readonly ranges: StreamedRanges
+  readonly history: StreamHistory
   readonly risks: readonly DataRisk[]
   /** Describes the commands that Cassandra rejects or ignores. */
   readonly failures: readonly string[]
@@ -59,7 +59,7 @@ export function checkDataSafety(
   let position: Position = {
     series: start.cluster.version.series,
     states: createReplicaStates(initial),
-    ranges: assumeStreamedRanges(initial),
+    history: assumeStreamHistory(initial),
     risks: [],
     failures: [],
   }
@@ -92,13 +92,13 @@ const addRemainingRisks = (position: Position): Position => ({
 function advance(position: Position, layout: ReplicaLayout, actions: readonly PlanStepAction[]): Position {
   const operations = actions.flatMap(({ data }) => data ?? [])
   const failures: string[] = []
-  let { ranges } = position
-  for (const operation of operations) {
-    const failure = checkRebuild(ranges, operation, position.series)
-    if (failure !== undefined) failures.push(failure)
-    ranges = updateStreamedRanges(ranges, operation)
+  let { history } = position
+  for (const action of actions) {
+    const next = advanceStreamHistory(history, action, position.series)
+    failures.push(...next.failures)
+    history = next.history
   }
-  return { ...position, ...advanceReplicaStates(position.states, layout, operations), ranges, failures }
+  return { ...position, ...advanceReplicaStates(position.states, layout, operations), history, failures }
 }
 
 /** The walk takes cubic time. A plan with more steps that move data repeats one step for further nodes or replicas. */

@@ -7,6 +7,7 @@ import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts'
 import type { Node } from '../model/node/node.ts'
 import { listCmsReplicationFactors } from '../rules/shared/upgrade-requirements.ts'
+import { lostMetadataMajority } from '../simulation/wording/metadata-service.ts'
 import { draftClientMove } from './client-edits.ts'
 import { stableRingPrecondition } from './cluster-checks.ts'
 import { buildConfirmDeadAction, listDatacenterNodes, listNames } from './data-commands.ts'
@@ -185,14 +186,15 @@ function listDeadPreconditions({ start: { cluster } }: DatacenterRemoval): reado
     'You can log in as a superuser other than `cassandra`.',
     'A login as `cassandra` needs QUORUM, which also counts the dead replicas.',
   )
-  const cms = joinSentences(
-    'A majority of the members of the cluster metadata service is up.',
-    'Without a majority, the cluster cannot change its schema or its ring.',
-  )
+  const cms: PlanPrecondition = {
+    description: `${lostMetadataMajority} Go on only if most of its members are up.`,
+    verifyWith: 'nodetool cms describe',
+    topic: 'metadata-majority',
+  }
   return [
     ...(findLoginWorkload(cluster) ? [{ description: login }] : []),
     ...listAssumedAuthPreconditions(cluster),
-    ...(isSince(cluster.version.series, '6.0') ? [{ description: cms, verifyWith: 'nodetool cms describe' }] : []),
+    ...(isSince(cluster.version.series, '6.0') ? [cms] : []),
   ]
 }
 
@@ -244,8 +246,8 @@ export function listCmsSteps(removal: DatacenterRemoval): readonly PlanStep[] {
 }
 
 interface LeaveStep extends Pick<PlanStep, 'title' | 'outOfOrder'> {
-  /** `isForced` is set for the last node, if it still has a replica of system_auth. */
-  readonly listActions: (nodes: readonly Node[], isForced: boolean) => readonly PlanStepAction[]
+  /** The last node is a group of its own with `isForced`, if it still has a replica of system_auth. */
+  readonly listActions: (groups: readonly { nodes: readonly Node[]; isForced: boolean }[]) => readonly PlanStepAction[]
 }
 
 export function createLeaveStep(removal: DatacenterRemoval, { listActions, ...step }: LeaveStep): PlanStep {
@@ -255,6 +257,10 @@ export function createLeaveStep(removal: DatacenterRemoval, { listActions, ...st
     computeFactorsWithout(cluster, removal, isForced ? [authKeyspaceName] : [])
   const forcesLastNode = isForced && (!isDead || isSince(removal.start.cluster.version.series, '6.0'))
   const unforced = forcesLastNode ? nodes.slice(0, -1) : nodes
+  const groups = [
+    { nodes: unforced, isForced: false },
+    { nodes: nodes.slice(unforced.length), isForced: true },
+  ].filter(group => group.nodes.length > 0)
 
   return {
     ...step,
@@ -274,8 +280,7 @@ export function createLeaveStep(removal: DatacenterRemoval, { listActions, ...st
       return drafts.contents
     },
     actions: after => [
-      ...(unforced.length > 0 ? listActions(unforced, false) : []),
-      ...(forcesLastNode ? listActions(nodes.slice(-1), true) : []),
+      ...listActions(groups),
       ...[...computeAuthFactors(after.cluster)].map(([name, factors]) => ({
         ...buildAlterAction(after.cluster, name, factors, undefined),
         undo: [],

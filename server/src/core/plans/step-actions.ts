@@ -10,6 +10,10 @@ export const listRestartedNodes = (actions: readonly PlanStepAction[]): readonly
 export const listJoiningNodes = (actions: readonly PlanStepAction[]): readonly string[] =>
   actions.flatMap(({ data }) => (data?.kind === 'bootstrap' || data?.kind === 'start-empty' ? data.nodes : []))
 
+const streamingOperations: readonly string[] = ['bootstrap', 'replace', 'rebuild', 'decommission', 'remove-node']
+
+export const isStreaming = ({ data }: PlanStepAction): boolean => streamingOperations.includes(data?.kind ?? '')
+
 export const hasIrreversibleAction = (actions: readonly PlanStepAction[]): boolean =>
   actions.some(({ isIrreversible }) => isIrreversible)
 
@@ -32,7 +36,9 @@ export function listUndoActions(actions: readonly PlanStepAction[]): readonly Pl
     runs.at(-1)!.push(listOwnUndo(action))
   }
   const all = runs.toReversed().flatMap(mergeStatements)
-  return [...new Map(all.map(action => [JSON.stringify(action), action])).values()]
+  // Two commands for different nodes may have an undo in the same words.
+  const identify = ({ data, ...text }: PlanStepAction) => JSON.stringify([text, data?.kind])
+  return [...new Map(all.map(action => [identify(action), action])).values()]
 }
 
 /** Merges the undo of consecutive statements, so that their own statements form one block. */

@@ -48,10 +48,3 @@ export function describeStop(cluster: Cluster, kind: JoinKind): string {
     `Otherwise, ${unlist || ''}empty its directories before you try again.`,
   )
 }
-
-/** Since 5.0, `nodetool bootstrap resume` is disabled, because it can leave a node with inconsistent data. */
-export function describeStreamingRetry(cluster: Cluster): string {
-  return isSince(cluster.version.series, '5.0')
-    ? 'If streaming fails, stop the new node as the undo of this step says, and start again.'
-    : 'If streaming fails, run `nodetool bootstrap resume` on the new node.'
-}

@@ -5,7 +5,7 @@ import { resumeRepairsAction } from './cluster-checks.ts'
 import { noRepairPrecondition } from './data-preconditions.ts'
 import type { PlannedStep } from './plan.ts'
 import type { PlanPrecondition, PlanStepAction } from './procedure.ts'
-import { listRestartedNodes } from './step-actions.ts'
+import { isStreaming, listRestartedNodes } from './step-actions.ts'
 
 const hasTopic = (steps: readonly PlannedStep[], topic: PlanPrecondition['topic']): boolean =>
   steps.some(({ preconditions }) => preconditions.some(precondition => precondition.topic === topic))
@@ -22,13 +22,9 @@ export function pauseRepairsForRestarts(steps: readonly PlannedStep[]): readonly
   return steps.with(index, { ...step, preconditions: [...step.preconditions, noRepairPrecondition] })
 }
 
-const streamingOperations: readonly string[] = ['bootstrap', 'replace', 'rebuild', 'decommission', 'remove-node']
-
 /** A stream fails if its table no longer exists. */
 export function keepTablesWhileStreaming(steps: readonly PlannedStep[]): readonly PlannedStep[] {
-  const index = steps.findIndex(({ actions }) =>
-    actions.some(({ data }) => streamingOperations.includes(data?.kind ?? '')),
-  )
+  const index = steps.findIndex(({ actions }) => actions.some(isStreaming))
   const step = steps[index]
   const precondition = { description: 'Nothing drops a table while data streams.', topic: 'once' } as const
   return step ? steps.with(index, { ...step, preconditions: [...step.preconditions, precondition] }) : steps

@@ -8,7 +8,7 @@ import { type EditChange, type EditDescription, formatEditChange } from './edit-
 import { formatNodes } from './name-lists.ts'
 import type { PrintableStep } from './plan.ts'
 import type { PlanStepAction } from './procedure.ts'
-import { hasIrreversibleAction, listUndoActions } from './step-actions.ts'
+import { hasIrreversibleAction, isStreaming, listUndoActions } from './step-actions.ts'
 
 export interface PlanLine {
   readonly label:
@@ -173,6 +173,9 @@ export function buildUndoLines({ actions }: PrintableStep, edits: readonly EditD
   const lines = undo.flatMap((action, index): readonly PlanLine[] => [
     ...(action.kind === 'cql' && index === 0 ? [{ label: 'Undo', kind: 'text', text: 'In cqlsh:' } as const] : []),
     ...buildActionLines(action, undo[index - 1]).map((line): PlanLine => ({ ...line, label: 'Undo' })),
+    ...(isStreaming(action) && action.retry !== undefined && action.retry !== undo[index + 1]?.retry
+      ? [{ label: 'Undo', kind: 'text', text: action.retry } as const]
+      : []),
   ])
   // An undo in prose says itself what to do with the files.
   const isListed = actions.some(action => Array.isArray(action.undo) && action.undo.length > 0)

@@ -5,6 +5,7 @@
  */
 
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
+import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { nameCommand } from '../../format/commands.ts'
 import { quoteShellWord } from '../../format/escape.ts'
@@ -27,7 +28,7 @@ import {
 } from './operator-actions.ts'
 import { adaptKeystoreEdits } from './operator-keystores.ts'
 import { checkMaxUnavailable, listParallelRacks } from './operator-restarts.ts'
-import { adaptTopologyStep } from './operator-topology.ts'
+import { adaptTopologyStep, noCleanupAnnotation, postponesCleanup } from './operator-topology.ts'
 import { type PendingEdit, selectPendingEdits } from './pending-edit.ts'
 import { findOperatorName, formatPodKubectl, getPlatform } from './platform.ts'
 import { findNodes } from './platform-steps.ts'
@@ -257,7 +258,7 @@ function adaptCommand(
     return toTasks('rebuild', { source_datacenter: data.sourceDatacenter }).map(task => ({
       ...task,
       verify: joinSentences(task.verify, describeRebuildCheck(cluster, data)),
-      ...(action.retry && { retry: action.retry }),
+      ...omitUndefined({ retry: action.retry, retryData: action.retryData }),
     }))
 
   if (data?.kind !== 'cleanup' || !nodes[0]) return [action]
@@ -266,9 +267,12 @@ function adaptCommand(
       ? toTasks('cleanup')
       : data.keyspaces.flatMap(name => toTasks('cleanup', { keyspace_name: name }))
 
+  if (postponesCleanup(plan.start.cluster))
+    return [...toTasks('cleanup'), { kind: 'do', instruction: `Remove the annotation ${noCleanupAnnotation}.` }]
+
   const instruction = joinSentences(
     'After the new nodes have joined, the Kubernetes operator creates a cleanup task. Wait for it to finish.',
-    'The operator creates no task if the datacenter has the annotation `cassandra.datastax.com/no-cleanup`.',
+    `The operator creates no task if the datacenter has the annotation ${noCleanupAnnotation}.`,
     'In that case, run `nodetool cleanup` on each node of the datacenter, one at a time.',
   )
   const verify = `${code(`${formatPodKubectl(nodes[0])} get cassandratasks`)} must show the task as completed.`

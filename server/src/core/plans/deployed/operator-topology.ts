@@ -11,8 +11,10 @@ import { code, joinSentences } from '../../format/message-template.ts'
 import { renderOn, type Surface, text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
+import { describeLogCheck, mayHaveSingleReplicas } from '../join-checks.ts'
 import type { PlannedStep } from '../plan.ts'
 import type { PlanPrecondition, PlanStepAction } from '../procedure.ts'
+import { forgetsJoiningNodes } from '../stream-safety.ts'
 import { buildApplyAction, buildTaskAction, getDatacenterResource, isK8ssandra, runsOn } from './operator-actions.ts'
 import { selectPendingEdits } from './pending-edit.ts'
 import { formatPodKubectl, formatResourceKubectl } from './platform.ts'
@@ -33,7 +35,9 @@ export function adaptTopologyStep(step: PlannedStep, before: Cluster, surface: S
   let content: StepContent
   if (replaced[0]) content = describeReplacement(replaced[0])
   else if (added[0])
-    content = isIn(before, added[0]) ? describeScaleUp(added, surface) : describeNewDatacenter(added[0], surface)
+    content = isIn(before, added[0])
+      ? describeScaleUp(before, added, surface)
+      : describeNewDatacenter(added[0], surface)
   else if (removed[0])
     content = isIn(step.after.cluster, removed[0]) ? describeScaleDown(removed) : describeRemoval(removed[0])
   else return step
@@ -44,6 +48,7 @@ export function adaptTopologyStep(step: PlannedStep, before: Cluster, surface: S
     preconditions: [
       ...step.preconditions.filter(({ topic }) => topic !== 'new-host'),
       ...replaced.slice(0, 1).map(describeVolumeDeletion),
+      ...(removed[0] && mayHaveSingleReplicas(before) ? [backupPrecondition] : []),
     ],
     pendingEdits: replaced[0] ? [] : step.pendingEdits,
     actions: [...earlier, ...content.actions, ...later],
@@ -56,8 +61,22 @@ const describeVolumeDeletion = ({ name }: Node): PlanPrecondition => ({
   description: `You no longer need the volumes of pod ${name}. The replacement task will delete them.`,
 })
 
-const isStillNeeded = ({ kind, data }: PlanStepAction) =>
-  kind === 'cql' || data?.kind === 'repair' || data?.kind === 'restrict-reads' || data?.kind === 'rebuild'
+/** The operator repeats an interrupted decommission by itself, which skips ranges, and then deletes the volumes. */
+const backupPrecondition: PlanPrecondition = {
+  description: 'Take a backup. If the leaving pod restarts, rows at RF 1 are lost with its volumes.',
+}
+
+const restartedLeaverCheck = joinSentences(
+  'If the log of another pod says that the leaving node "has restarted",',
+  'run `nodetool repair -full -pr` on each node, one at a time. That cannot restore rows at RF 1.',
+)
+
+const isStillNeeded = ({ kind, purpose, data }: PlanStepAction) =>
+  kind === 'cql' ||
+  purpose === 'forget-ranges' ||
+  data?.kind === 'repair' ||
+  data?.kind === 'restrict-reads' ||
+  data?.kind === 'rebuild'
 
 function describeReplacement(node: Node): StepContent {
   const task = buildTaskAction(node, 'replacenode', { pod_name: node.deployed!.name })
@@ -65,6 +84,8 @@ function describeReplacement(node: Node): StepContent {
     actions: [
       {
         ...task,
+        retry: 'If the task fails or the node does not join, create the task again. It deletes the new volumes too.',
+        retryData: [{ kind: 'start-empty', nodes: [node.name] }],
         isIrreversible: true,
         data: { kind: 'replace', nodes: [node.name] },
       },
@@ -74,28 +95,50 @@ function describeReplacement(node: Node): StepContent {
   }
 }
 
-const describeScaleUp = (nodes: readonly Node[], surface: Surface): StepContent => ({
-  actions: [
-    buildApplyAction(
-      nodes,
-      'The Kubernetes operator names the new pods, chooses their racks, and bootstraps them one at a time.',
-      renderOn(surface, text`Wait until the datacenter is ready, and then use ${mentionPlan('decommission')}.`),
-    ),
-  ],
-  outOfOrder: 'The Kubernetes operator rejects another size change until the new nodes have joined.',
-})
+export const noCleanupAnnotation: string = code('cassandra.datastax.com/no-cleanup')
 
-const describeScaleDown = (nodes: readonly Node[]): StepContent => ({
-  actions: [
-    buildApplyAction(
-      nodes,
-      'The Kubernetes operator decommissions the node, and then deletes its pod and volumes.',
-      'Wait until the datacenter is ready, and then raise the size again. The node will stream its data again.',
-    ),
-  ],
-  outOfOrder: 'Do not run `nodetool decommission` yourself. The Kubernetes operator would try to start the node again.',
-  hasCaution: true,
-})
+/** The operator's own cleanup would delete the only copies of writes that a new node lacks. */
+export const postponesCleanup = (cluster: Cluster): boolean =>
+  forgetsJoiningNodes(cluster.version.series) && mayHaveSingleReplicas(cluster)
+
+function describeScaleUp(cluster: Cluster, nodes: readonly Node[], surface: Surface): StepContent {
+  const annotate = joinSentences(
+    `Before you apply the edit, add the annotation ${noCleanupAnnotation} with the value "true"`,
+    `to the \`metadata\` of datacenter ${getDatacenterResource(nodes[0]!)} in your resource.`,
+    'Otherwise, the Kubernetes operator runs the cleanup before you have checked the new pods.',
+  )
+  const apply = buildApplyAction(
+    nodes,
+    'The Kubernetes operator names the new pods, chooses their racks, and bootstraps them one at a time.',
+    renderOn(surface, text`Wait until the datacenter is ready, and then use ${mentionPlan('decommission')}.`),
+  )
+  const logCheck = describeLogCheck(
+    cluster,
+    renderOn(surface, text`lower the size with ${mentionPlan('decommission')} before any cleanup, and raise it again`),
+  )
+
+  return {
+    actions: [
+      ...(postponesCleanup(cluster) ? [{ kind: 'do', instruction: annotate } as const] : []),
+      { ...apply, verify: joinSentences(apply.verify, logCheck && `Also check each new pod. ${logCheck}`) },
+    ],
+    outOfOrder: 'The Kubernetes operator rejects another size change until the new nodes have joined.',
+  }
+}
+
+function describeScaleDown(nodes: readonly Node[]): StepContent {
+  const apply = buildApplyAction(
+    nodes,
+    'The Kubernetes operator decommissions the node, and then deletes its pod and volumes.',
+    'Wait until the datacenter is ready, and then raise the size again. The node will stream its data again.',
+  )
+  return {
+    actions: [{ ...apply, verify: joinSentences(apply.verify, restartedLeaverCheck) }],
+    outOfOrder:
+      'Do not run `nodetool decommission` yourself. The Kubernetes operator would try to start the node again.',
+    hasCaution: true,
+  }
+}
 
 function describeNewDatacenter(node: Node, surface: Surface): StepContent {
   const name = getDatacenterResource(node)
@@ -121,7 +164,7 @@ function describeNewDatacenter(node: Node, surface: Surface): StepContent {
 function describeRemoval(node: Node): StepContent {
   const name = getDatacenterResource(node)
   const checks = {
-    verify: `\`nodetool status\` on a remaining node must no longer list datacenter ${name}.`,
+    verify: `\`nodetool status\` on a remaining node must no longer list datacenter ${name}. ${restartedLeaverCheck}`,
     undo: 'The operator deletes the volumes of the datacenter.',
     isIrreversible: true,
   }

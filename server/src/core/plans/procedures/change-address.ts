@@ -19,7 +19,7 @@ import { prepareAddressRename } from '../../refactorings/rename-address.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isRendered } from '../../source/rendered-file.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
-import { describeRepairAfterDowntime, stableRingPrecondition } from '../cluster-checks.ts'
+import { describeFailedStart, describeRepairAfterDowntime, stableRingPrecondition } from '../cluster-checks.ts'
 import { validateNodesEditable } from '../file-drafts.ts'
 import { getReloadSeedsCommand, nodetoolCommands } from '../operator-commands.ts'
 import type { FileTextByPath, PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
@@ -152,6 +152,7 @@ const createRestartStep = (change: AddressChange): PlanStep => ({
     ...buildConfigRestartActions(state, [change.node], {
       instruction: `While the node is stopped, give its host the address ${change.to}.`,
       verify: describeRingCheck(change),
+      failedStart: 'undo',
       undo: `Restore the previous files, and restart the node in the same way with address ${change.from}. Then reload any seed lists.`,
     }),
     ...buildTunnelSyncActions(change.peers, formatHosts(change.peers)),
@@ -218,6 +219,7 @@ function createStartStep(change: AddressChange, tunnel: MeshInterface): PlanStep
         instruction: `Start Cassandra on node ${node.name}.`,
         restarts: [node.name],
         verify: describeRingCheck(change),
+        retry: describeFailedStart(state, node.name, 'undo'),
         undo: `If the node has started, plan its change of address back to ${from}, and skip the rest of this Undo.`,
       },
       ...listFinalActions(state, change),

@@ -309,7 +309,7 @@ function describeRebuild(change: Statement, source: string): Pick<PlanStep, 'tit
     title: `Replicate keyspace ${keyspace} to datacenter ${datacenter}, and rebuild it there`,
     actions: ({ cluster }) => [
       buildAlterAction(cluster, keyspace, getNewFactors(change), before),
-      ...listForgetRangesActions(cluster.version.series),
+      ...listForgetRangesActions('received', cluster.version.series),
       buildRebuildAction(cluster, datacenter, source, keyspace),
     ],
     outOfOrder: `Until the rebuild is done, reads that use the replicas in datacenter ${datacenter} miss existing data.`,

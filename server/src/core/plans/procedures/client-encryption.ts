@@ -88,6 +88,7 @@ const createAcceptBothStep = (from: 'on' | 'off', keystorePlace: string): PlanSt
         checkOthers,
         'For `--ssl`, set `SSL_CERTFILE`, or `certfile` in cqlshrc, to the certificate of your CA.',
       ),
+    ifUnproven: 'If a node fails this check, put its keystore in place, and first restart it with its present files.',
     outOfOrder: 'Without this step, each restarted node rejects the clients that still use the old TLS setting.',
     write(drafts, state) {
       for (const node of state.cluster.nodes.filter(candidate => getTlsState(candidate) === from)) {

@@ -70,7 +70,7 @@ export const enableAuthProcedure: Procedure = {
     const logins = [
       ...listReplicationSteps(state),
       ...(state.cluster.nodes.every(hasAuthenticator)
-        ? []
+        ? [{ ...enableAuthenticationStep, isMade: true }]
         : [createRolesStep, configureClientsStep, enableAuthenticationStep]),
     ]
     const steps: readonly PlanStep[] = [
@@ -335,6 +335,9 @@ const enableAuthenticationStep = createRollingStep({
       checkOthers,
       'The clients must log no authentication errors.',
     ),
+  provingSetting: 'authenticator',
+  ifUnproven:
+    'If a node fails this check, first give every client its role and credentials, and then restart that node with its present files.',
   outOfOrder: 'Until every node requires authentication, some nodes will accept a client that other nodes reject.',
   write: (drafts, state) => draftAccess(drafts, state, 'authenticator'),
 })

@@ -18,7 +18,7 @@ import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import { refuseAbandonedKeyspaces } from '../abandoned-keyspaces.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
-import { buildDecommissionAction, buildRebuildAction, listDatacenterNodes, listNames } from '../data-commands.ts'
+import { buildRebuildAction, listDatacenterNodes, listNames } from '../data-commands.ts'
 import { listOversizedSimpleKeyspaces } from '../data-preconditions.ts'
 import {
   checkAllKeyspacesKnown,
@@ -29,6 +29,7 @@ import {
   listCmsSteps,
   listReplicatedKeyspaces,
 } from '../datacenter-removal.ts'
+import { listDecommissionActions } from '../decommission-actions.ts'
 import { validateNodesEditable } from '../file-drafts.ts'
 import { earlyFileRemovalWarning, listSeedRemovalSteps } from '../leaving-steps.ts'
 import { sortNaturally } from '../name-lists.ts'
@@ -162,7 +163,7 @@ function planLiveRemoval(removal: DatacenterRemoval): Result<PlanOutline, PlanEr
       ...listSeedRemovalSteps(start, nodes),
       createLeaveStep(removal, {
         title: `Decommission the nodes of datacenter ${datacenter}`,
-        listActions: (group, isForced) => [buildDecommissionAction(group, isForced)],
+        listActions: groups => listDecommissionActions(cluster, groups),
         outOfOrder: earlyFileRemovalWarning,
       }),
     ],
@@ -214,7 +215,7 @@ function listCopySteps(removal: DatacenterRemoval): readonly PlanStep[] {
       ),
     actions: ({ cluster }) => [
       ...buildAlterActions(factors, start.cluster),
-      ...listForgetRangesActions(cluster.version.series),
+      ...listForgetRangesActions('received', cluster.version.series),
       ...names.map(name => buildRebuildAction(cluster, successor, datacenter, name)),
     ],
     outOfOrder: joinSentences(

@@ -41,7 +41,8 @@ export function planDeadDatacenterRemoval(
       ...listSeedRemovalSteps(start, nodes),
       createLeaveStep(removal, {
         title: `Remove the nodes of datacenter ${datacenter} from the ring`,
-        listActions: (group, isForced) => listRemoveNodeActions(start.cluster, group, isForced, request.hostIds),
+        listActions: groups =>
+          groups.flatMap(group => listRemoveNodeActions(start.cluster, group.nodes, group.isForced, request.hostIds)),
         outOfOrder: joinSentences(
           'While the dead nodes are in the ring, TRUNCATE fails.',
           // RangeStreamer streams from the replica that gives up the range (cassandra.consistent.rangemovement).

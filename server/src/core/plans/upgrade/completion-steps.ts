@@ -15,6 +15,7 @@ import {
 } from '../../rules/shared/upgrade-requirements.ts'
 import { knownValue } from '../../source/fact.ts'
 import { pauseRepairsAction, resumeRepairsAction, schemaAgreementPrecondition } from '../cluster-checks.ts'
+import { checkOthers, formatCqlshCommand } from '../cqlsh-command.ts'
 import { draftSettingEdit } from '../file-drafts.ts'
 import { getCmsInitializeCommand, nodetoolCommands } from '../operator-commands.ts'
 import type { PlanClusterState, PlanOutline, PlanPrecondition, PlanStep, PlanStepAction } from '../procedure.ts'
@@ -189,6 +190,7 @@ function createModeSteps(endsRollback: boolean): readonly PlanStep[] {
       'The node now writes SSTables in the new format.',
       'If you set storage_compatibility_mode back to its previous value, the node will not start.',
     ),
+    failedStart: 'cause',
     isIrreversible: true,
     outOfOrder: joinSentences(
       'If you skip mode UPGRADING, mode NONE enables features that some nodes do not support.',
@@ -209,11 +211,16 @@ function createModeSteps(endsRollback: boolean): readonly PlanStep[] {
   return [upgrading, none]
 }
 
+const storageModeQuery = "SELECT value FROM system_views.settings WHERE name = 'storage_compatibility_mode'"
+
 const buildModeChange = (
   mode: string,
   isAffected: (node: Node) => boolean,
-): Pick<RollingChange, 'instruction' | 'write'> => ({
+): Pick<RollingChange, 'instruction' | 'describeCheck' | 'provingSetting' | 'write'> => ({
   instruction: `Make sure that the node has ${code(`storage_compatibility_mode: ${mode}`)}.`,
+  provingSetting: 'storage_compatibility_mode',
+  describeCheck: node =>
+    joinSentences(`${code(formatCqlshCommand(node, { query: storageModeQuery }))} must print ${mode}.`, checkOthers),
   write: (drafts, { cluster }) =>
     draftSettingEdit(drafts, cluster.nodes.filter(isAffected), ['storage_compatibility_mode'], mode),
 })

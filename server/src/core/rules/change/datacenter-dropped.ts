@@ -11,6 +11,7 @@ import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
+import { interruptedDecommissionAdvice } from '../../simulation/recovery/leaving-nodes.ts'
 import { defineEditRule, type Violation } from '../rule.ts'
 import { createRevertFixes } from './change-advice.ts'
 import { adviseOnEdit } from './edit-safety.ts'
@@ -37,7 +38,7 @@ export default defineEditRule({
       'Remove the datacenter from the keyspace.',
     ),
     'If you are removing the whole datacenter, run `nodetool decommission` afterward, on one node at a time. ' +
-      'Do not run this command if a Kubernetes operator manages the nodes.',
+      `Do not run this command if a Kubernetes operator manages the nodes. ${interruptedDecommissionAdvice}.`,
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Cassandra: ConsistencyLevel', 'Apache Cassandra documentation: decommissioning a datacenter'],
@@ -110,7 +111,7 @@ function reportDrop(
         : `All ${level} requests to keyspace ${pair.after.name} from datacenter ${datacenter} will fail, because it will have no replicas there`,
     detail:
       level === undefined && nodes && !nodes.every(isOperatorManaged)
-        ? `If you are removing all of ${datacenter}, decommission its nodes after this change, one at a time.`
+        ? `If you are removing all of ${datacenter}, decommission its nodes after this change, one at a time. ${interruptedDecommissionAdvice}.`
         : undefined,
     entities: [pair.after, ...(cluster ? [datacenterEntity(cluster, datacenter)] : [])],
     fixes: () =>

@@ -8,6 +8,7 @@ import { bulletList, joinParagraphs } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { claimedDatacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
+import { interruptedDecommissionAdvice } from '../../simulation/recovery/leaving-nodes.ts'
 import { defineRule } from '../rule.ts'
 import { describeNodeCapitalized, getSettingSpan } from './change-advice.ts'
 
@@ -31,7 +32,7 @@ export default defineRule({
     'Decide which nodes need the new value:',
     bulletList(
       'Only future nodes: keep the edit.',
-      'An existing node: keep the edit, decommission that node, and add it again as a new node.',
+      `An existing node: keep the edit, decommission that node, and add it again as a new node. ${interruptedDecommissionAdvice}.`,
       'No node: revert the edit.',
     ),
   ),
@@ -74,8 +75,7 @@ function* checkRegisteredState(pair: BeforeAfter<Node>) {
     yield {
       span: span ?? pair.after.span,
       headline: text`${describeNodeCapitalized(pair.after)} will keep the ${savedText} that it registered, and ignore the new value ${configured}`,
-      detail:
-        'A node registers this value when it joins. To change it, decommission the node and add it again as a new node.',
+      detail: `A node registers this value when it joins. To change it, decommission the node and add it again as a new node. ${interruptedDecommissionAdvice}.`,
       help: text`Revert the edit, or see ${nameRulePage('change/ignored-edit')} for how to apply it`,
       entities: [nodeSettingEntity(pair.after, fact)],
       relatedEntities: [pair.after, claimedDatacenterEntity(pair.after)],

@@ -9,6 +9,7 @@ import { bulletList, code, joinParagraphs, joinSentences } from '../../format/me
 import { joinTexts, text } from '../../format/text.ts'
 import { claimedDatacenterEntity, claimedRackEntity, type Entity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
+import { interruptedDecommissionAdvice } from '../../simulation/recovery/leaving-nodes.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 import { defineRule, type Fix, type Violation, type ViolationText } from '../rule.ts'
@@ -42,7 +43,7 @@ export default defineRule({
   remedy: joinParagraphs(
     'Restore the old value.',
     'To change the number of tokens, datacenter or rack, you need new nodes. Add a new datacenter, or decommission ' +
-      'one node at a time and add it again as a new node.',
+      `one node at a time and add it again as a new node. ${interruptedDecommissionAdvice}.`,
     'Even new nodes cannot use another cluster_name or partitioner. Nodes with different values ignore each other.',
   ),
   errorMessages: [
@@ -192,7 +193,7 @@ function describeConflict(node: Node, { fact, saved, configured, span, reaction 
     case 'rack':
       return {
         headline: describeStartupFailure(fact),
-        detail: 'A node can move only if you decommission it and add it again as a new node.',
+        detail: `A node can move only if you decommission it and add it again as a new node. ${interruptedDecommissionAdvice}.`,
         help: restore,
       }
   }

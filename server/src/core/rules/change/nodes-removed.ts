@@ -21,6 +21,7 @@ import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import {
   formatDecommission,
   generalDecommissionAdvice,
+  interruptedDecommissionAdvice,
   listReplicaShortages,
   needsForce,
 } from '../../simulation/recovery/leaving-nodes.ts'
@@ -160,8 +161,8 @@ function describeManualRemoval(change: ChangedCluster): ViolationText {
   const [datacenter] = removedDatacenters
   const isDead = removed.some(({ observed }) => observed?.state === 'down')
   const directHelp = removesAllSeeds
-    ? text`First add other nodes to every seed list, then run ${decommission}${loss}`
-    : text`Run ${decommission} before you apply this edit${loss}`
+    ? text`First add other nodes to every seed list, then run ${decommission}${loss}. ${interruptedDecommissionAdvice}`
+    : text`Run ${decommission} before you apply this edit${loss}. ${interruptedDecommissionAdvice}`
 
   return {
     headline: text`[Node|Nodes] ${removed} [is|are] no longer in your files, but will stay in the ring until ${isDead ? 'removed' : 'decommissioned'}`,
@@ -175,7 +176,7 @@ function describeManualRemoval(change: ChangedCluster): ViolationText {
         joinSentences(
           `Before you decommission, run ${formatRepair()},`,
           msg`and remove [datacenter|datacenters] ${removedDatacenters} from the replication of your keyspaces.`,
-          'Then run `nodetool decommission` on one node at a time.',
+          `Then run \`nodetool decommission\` on one node at a time. ${interruptedDecommissionAdvice}.`,
         ),
       removed.some(({ deployed }) => deployed?.container?.statefulSet) &&
         'Kubernetes only deletes the pods, so the decommission must come before this edit.',

@@ -4,6 +4,7 @@ import { formatDecimal } from '../../format/text-format.ts'
 import { isGrowing } from '../../model/cluster/marked-new.ts'
 import { rankValues } from '../../model/cluster/rank-values.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
+import { interruptedDecommissionAdvice } from '../../simulation/recovery/leaving-nodes.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByOutOfRange } from '../shared/supersessions.ts'
 
@@ -23,7 +24,10 @@ export default defineRule({
   remedy: joinParagraphs(
     'Give nodes with the same hardware the same num_tokens before they join the cluster.',
     'A node that has already joined cannot change num_tokens. For such a node:',
-    numberedList('Add a new node with the right value.', 'Decommission the old node.'),
+    numberedList(
+      'Add a new node with the right value.',
+      `Decommission the old node. ${interruptedDecommissionAdvice}.`,
+    ),
   ),
   sources: ['Apache Cassandra documentation: cassandra.yaml, num_tokens', 'Cassandra: BootStrapper.getBootstrapTokens'],
   supersededBy: [supersededByOutOfRange, { rule: 'settings/startup-conflict', sharing: 'setting' }],

@@ -16,6 +16,7 @@ import {
   checksRemainingNodes,
   formatDecommission,
   formatRemoveNode,
+  interruptedDecommissionAdvice,
   listReplicaShortages,
   needsForce,
 } from './leaving-nodes.ts'
@@ -58,7 +59,8 @@ export function adviseOnFreshStart(cluster: Cluster, nodes: readonly Node[], sta
     checkAbsence(start, 'it'),
     ...listRestartSteps(start, 1),
   ])
-  return nodes.length > 1 ? `take one node at a time: ${steps}` : steps
+  const advice = place === 'member' ? `${steps}. ${interruptedDecommissionAdvice}` : steps
+  return nodes.length > 1 ? `take one node at a time: ${advice}` : advice
 }
 
 /**
@@ -76,7 +78,7 @@ export function adviseOnMissingData(cluster: Cluster, nodes: readonly Node[]): s
   const single = assessCopies(cluster, []).keyspacesAtRisk.filter(name => keyspacesAtRisk.includes(name))
   if (single.length === 0) {
     const command = formatDecommission(mayNeedForce(buildScenario(cluster), nodes))
-    return `${repair}. If rows are still missing, as at RF 1, run ${code(command)} on ${nodes.length > 1 ? 'all such nodes, and then add them' : 'it, and add it'} again`
+    return `${repair}. If rows are still missing, as at RF 1, run ${code(command)} on ${nodes.length > 1 ? 'all such nodes, and then add them' : 'it, and add it'} again. ${interruptedDecommissionAdvice}`
   }
   const others = cluster.nodes.filter(node => !nodes.includes(node))
   // If any node may be affected, so may those that stay seeds.
@@ -91,7 +93,7 @@ export function adviseOnMissingData(cluster: Cluster, nodes: readonly Node[]): s
     checkAbsence(start, 'it'),
     ...listRestartSteps(start, 1),
   ])
-  return msg`reads can miss rows, and no repair can restore [keyspace|keyspaces] ${single} at RF 1, so do this before any cleanup: ${steps}`
+  return msg`reads can miss rows, and no repair can restore [keyspace|keyspaces] ${single} at RF 1, so do this before any cleanup: ${steps}. ${interruptedDecommissionAdvice}`
 }
 
 type Step = string | false

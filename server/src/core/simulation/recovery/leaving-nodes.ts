@@ -62,5 +62,9 @@ export const formatDecommission = (isForced: boolean): string => `nodetool decom
 export const formatRemoveNode = ({ version }: Cluster, isForced: boolean, hostId: string): string =>
   `nodetool removenode ${isForced && isSince(version.series, '6.0') ? '--force ' : ''}${hostId}`
 
+/** Follows all advice to decommission outside a plan, because a second attempt skips ranges. It has no final period. */
+export const interruptedDecommissionAdvice =
+  'If the decommission is interrupted, do not just repeat it, but follow the `decommission` plan'
+
 /** For the page of a rule, which knows no cluster. */
-export const generalDecommissionAdvice = `Since 4.0, Cassandra refuses a decommission that leaves fewer nodes than a keyspace has replicas, and \`system_distributed\` has RF 3 by default. In that case, first run ${formatRepair({ on: 'the node that leaves', isOneNode: true })}, and add \`--force\` to the decommission.`
+export const generalDecommissionAdvice = `Since 4.0, Cassandra refuses a decommission that leaves fewer nodes than a keyspace has replicas, and \`system_distributed\` has RF 3 by default. In that case, first run ${formatRepair({ on: 'the node that leaves', isOneNode: true })}, and add \`--force\` to the decommission. ${interruptedDecommissionAdvice}.`
