@@ -6,7 +6,8 @@
  * only on the first version. `--skip=repair` and `--skip=rebuild` leave those commands out of the plans of `--data`, to
  * show that the lab then finds missing rows. `--disk` runs only the last part of `--data`, which predicts a load.
  * `--upgrade` follows the advice for an upgrade from 4.1 to the first version. `--rebuild` runs the rebuilds that
- * `diff` prints. `--old-output` changes a cluster beside its committed output, and is not part of `--small`.
+ * `diff` prints. `--old-output` changes a cluster beside its committed output, and `--interrupted` kills and freezes
+ * nodes while they stream. Those two are not part of `--small`.
  *
  * Neither are the parts that follow the plans of typed edits. `--commands`, `--directories`, `--undo` and
  * `--tls-stages` need 4.1 or later. `--security` and `--dead-seed` run on the first version.
@@ -18,6 +19,7 @@ import { runDataLab } from './data-lab.ts'
 import { runDeadSeedLab } from './dead-seed-lab.ts'
 import { runDirectoryLab } from './directory-lab.ts'
 import { runDiskLab } from './disk-lab.ts'
+import { runInterruptedLab } from './interrupted-lab.ts'
 import { runOldOutputLab } from './old-output-lab.ts'
 import { runPlanLab } from './plan-lab.ts'
 import { runRebuildLab } from './rebuild-lab.ts'
@@ -32,7 +34,17 @@ const versions = args.filter(arg => !arg.startsWith('--'))
 const isSmall = args.includes('--small')
 const skippedOperation = args.find(arg => arg.startsWith('--skip='))?.slice('--skip='.length)
 const typedParts = ['--commands', '--directories', '--undo', '--tls-stages', '--security', '--dead-seed']
-const allParts = ['--restarts', '--plans', '--data', '--disk', '--old-output', '--upgrade', '--rebuild', ...typedParts]
+const allParts = [
+  '--restarts',
+  '--plans',
+  '--data',
+  '--disk',
+  '--old-output',
+  '--upgrade',
+  '--rebuild',
+  '--interrupted',
+  ...typedParts,
+]
 const parts = allParts.some(part => args.includes(part)) ? args : allParts
 let [observed, mismatches] = [0, 0]
 
@@ -52,6 +64,7 @@ for (const version of versions) {
   if (parts.includes('--data')) await withNodes(() => runDataLab(version, observe, { isSmall, skippedOperation }))
   if (parts.includes('--data') || parts.includes('--disk')) await withNodes(() => runDiskLab(version, observe))
   if (parts.includes('--old-output') && !isSmall) await withNodes(() => runOldOutputLab(version, observe))
+  if (parts.includes('--interrupted') && !isSmall) await withNodes(() => runInterruptedLab(version, observe))
 
   if (isSmall || !isSince(parseCassandraVersion(version)!.series, '4.1')) continue
   if (parts.includes('--commands')) await runCommandLab(version, observe)

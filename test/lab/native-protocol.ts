@@ -149,8 +149,12 @@ export async function countRows(connection: Connection, from: string, level: Wir
 }
 
 /** Returns the rows of `SELECT JSON`, each of which is a string after its length. `query` starts with the columns. */
-export async function selectRows(connection: Connection, query: string): Promise<readonly Record<string, unknown>[]> {
-  const body = await executeCql(connection, `SELECT JSON ${query}`)
+export async function selectRows(
+  connection: Connection,
+  query: string,
+  level: WireLevel = 'ONE',
+): Promise<readonly Record<string, unknown>[]> {
+  const body = await executeCql(connection, `SELECT JSON ${query}`, level)
   const rows: Record<string, unknown>[] = []
   for (let start = body.indexOf('{"', body.indexOf('[json]')); start > 0 && start < body.length; ) {
     const end = start + body.readInt32BE(start - 4)

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import type { PlanStepAction } from '../../server/src/core/plans/procedure.ts'
 import { listUndoActions } from '../../server/src/core/plans/step-actions.ts'
 import { requirePlan } from '../unit/plans/plan-fixtures.ts'
+import { readPrintedSteps } from './interrupted-steps.ts'
 import { parseAction } from './plan-actions.ts'
 import {
   createGrowingWorkspace,
@@ -33,6 +34,12 @@ test('the lab understands the undo of add-datacenter', () => {
   const undo = steps.flatMap(({ actions }) => listUndoActions(actions))
   expect(undo.map(({ data }) => data?.kind)).toContain('decommission')
   for (const action of undo) expect(() => parseAction(action)).not.toThrow()
+})
+
+test.each(['3.11.19', '4.1.10', '5.0.9'])('the lab understands the steps that it interrupts on %s', version => {
+  const { join, cleanup, decommission, newDatacenter, rebuild } = readPrintedSteps(version)
+  for (const action of [join, cleanup, ...decommission, ...newDatacenter, rebuild])
+    expect(() => parseAction(action)).not.toThrow()
 })
 
 test.each<PlanStepAction>([

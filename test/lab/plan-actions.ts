@@ -59,6 +59,7 @@ function parseRunAction({ on, command, data }: PlanStepAction & { kind: 'run' })
 
 function parseTarget(target: string): (cluster: PlanCluster) => readonly string[] {
   if (target === 'each live node') return cluster => listLiveNodes(cluster).map(({ name }) => name)
+  if (target === 'the new node') return ({ nodes }) => [...nodes.keys()].slice(-1)
   const names = /^nodes? (db\d.*)$/.exec(target)?.[1]
   if (names !== undefined) return () => splitNames(names)
   const [, others, exception] = /^(.+) except (db\d)$/.exec(target) ?? []
@@ -107,6 +108,8 @@ async function executeQuotedStatements(cluster: PlanCluster, _: unknown, instruc
 }
 
 async function startEmptyNode(cluster: PlanCluster, name: string, javaOptions: readonly string[]): Promise<void> {
+  const previous = cluster.nodes.get(name)
+  if (previous) await stopNode(previous.process)
   rmSync(join(cluster.home, name, 'data'), { recursive: true, force: true })
   await startPlanNode(cluster, name, javaOptions)
 }
@@ -126,8 +129,10 @@ const instructions: readonly (readonly [RegExp, InstructionHandler])[] = [
   // The lab has no scheduled repairs.
   [/^Resume the repairs\./, async () => {}],
   // These introduce the statement that follows. The lab always meets the condition.
-  [/^A rebuild .* clear that record, which holds none of your data:$/, async () => {}],
+  [/^A (?:rebuild|decommission) .* clear that record, which holds none of your data:$/, async () => {}],
   [/^If keyspace `system_auth` still names datacenter \w+:$/, async () => {}],
+  // A statement that fails ends the lab.
+  [/^If a statement fails, do not go on\./, async () => {}],
   // No lab runs that long.
   [/^If you try again after more than gc_grace_seconds, /, async () => {}],
   [

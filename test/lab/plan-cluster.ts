@@ -10,6 +10,7 @@ import type { PlanClusterState } from '../../server/src/core/plans/procedure.ts'
 import { knownValue } from '../../server/src/core/source/fact.ts'
 import {
   clientPort,
+  type LaunchOptions,
   launchNode,
   runNodetool,
   skipGossipWaitOption,
@@ -40,7 +41,7 @@ export interface PlanNode {
   status: 'UP' | 'DOWN' | 'LEFT'
 }
 
-export interface PlanCluster {
+export interface PlanCluster extends Pick<LaunchOptions, 'javaOptions' | 'keepsSystemLog'> {
   readonly version: string
   readonly home: string
   /** Every node that has been started, by name. */
@@ -76,7 +77,11 @@ const speedOptions = [
 ]
 
 /** Starts all nodes of a workspace at once, which requires that all are seeds. Then creates the schema. */
-export async function startPlanCluster(version: string, files: PlanClusterState): Promise<PlanCluster> {
+export async function startPlanCluster(
+  version: string,
+  files: PlanClusterState,
+  options: Partial<Pick<PlanCluster, 'clientLogin' | 'javaOptions' | 'keepsSystemLog'>> = {},
+): Promise<PlanCluster> {
   const home = `${process.cwd()}/.cache/lab/plans-${version}`
   rmSync(home, { recursive: true, force: true })
   const cluster: PlanCluster = {
@@ -88,6 +93,7 @@ export async function startPlanCluster(version: string, files: PlanClusterState)
     clientLogin: undefined,
     clientDatacenters: files.cluster.datacenters.map(({ name }) => name),
     rowCount: 0,
+    ...options,
   }
   deployFiles(cluster, files)
   await Promise.all(files.cluster.nodes.map(({ name }) => startPlanNode(cluster, name)))
@@ -138,7 +144,8 @@ export async function tryStartPlanNode(
   const child = launchNode(cluster.version, folder, {
     jmxPort: getJmxPort(name),
     inside,
-    javaOptions: [...speedOptions, ...javaOptions.map(mapToLoopback)],
+    keepsSystemLog: cluster.keepsSystemLog === true,
+    javaOptions: [...speedOptions, ...(cluster.javaOptions ?? []), ...javaOptions.map(mapToLoopback)],
   })
   const address = mapToLoopback(knownValue(addresses.effectiveBroadcast)!)
   const datacenter = knownValue(location.datacenter)!

@@ -11,7 +11,7 @@ export const schemaPath = 'schema.cql'
 /** Not a loopback address, because Foretell would treat each loopback node as a separate cluster. */
 export const getWorkspaceAddress = (nodeNumber: number) => `10.20.0.4${nodeNumber}`
 
-const formatKeyspace = (verb: 'CREATE' | 'ALTER', name: string, factors: string) =>
+export const formatKeyspace = (verb: 'CREATE' | 'ALTER', name: string, factors: string) =>
   `${verb} KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};`
 
 export const clientTable = 'CREATE TABLE shop.t (bucket int, id int, PRIMARY KEY (bucket, id));'
