@@ -165,3 +165,24 @@ describe('a paste with all nodes up', () => {
     expect(editor.read()).toMatchObject({ badge: 'FAIL', subject: expect.stringContaining('the pasted text and') })
   })
 })
+
+test('if only the tokens are unknown, the button asks for `nodetool ring`', async () => {
+  const files = Object.entries(ordersFiles).map(([path, text]) => [path, text.replace('num_tokens: 16', 'num_tokens: 1')])
+  const editor = await openEditor(Object.fromEntries(files))
+  await editor.run('simulate', 'cass4 cass5')
+  expect(editor.getPage().read('.step:has(.unknown)')).toEqual([expect.stringContaining('Paste nodetool ring')])
+})
+
+test('the search finds a node by its shortened label', async () => {
+  const nodes = Array.from({ length: 26 }, (_, index) => `ingest-eu-west-1a-${index + 10}`)
+  const editor = await openEditor({
+    'foretell.yaml': `datacenters:\n  dc1:\n    racks:\n      a: [${nodes.join(', ')}]\n`,
+    'schema.cql': ordersFiles['production/schema.cql']!,
+  })
+  await editor.run('simulate', {})
+  await editor.click('Find a node')
+  for (const text of ['ingest…1a-12', 'ingest...1a-12']) {
+    await editor.getPage().set('Find a node or address on the map', text)
+    expect(editor.getPage().readAttribute('.node.found', 'data-host')).toEqual(['ingest-eu-west-1a-12'])
+  }
+})

@@ -10,6 +10,7 @@ import {
   paymentsFiles,
   productionStatusPath,
 } from '../../support/question-workspaces.ts'
+import { createRunningNodes, formatStatus } from '../../support/saved-outputs.ts'
 import { createCluster, createKeyspace, runText } from '../simulation/simulation-fixtures.ts'
 
 const loadTexts = (files: Record<string, string>) => load(Object.entries(files).map(([path, text]) => ({ path, text })))
@@ -49,6 +50,18 @@ test.each([
 test('a part of a name gets eight rows, and the rest is counted', () => {
   const { offers, problem } = offer(payments, 'cass')
   expect([offers.length, problem]).toEqual([8, 'Type more of the name to see 2 more.'])
+})
+
+test('a name that only starts another number is pointed out', () => {
+  expect(offer(payments, 'cass-dub-0').problem).toBe('Nothing is named "cass-dub-0".')
+  expect(offer(payments, 'dub-01').problem).toBeUndefined()
+})
+
+test('a node that saved output cannot be matched to is reported', () => {
+  const status = formatStatus(createRunningNodes(['UN', 'UN', 'DN'], 1, 'b'))
+  const snapshot = loadTexts({ ...ordersFiles, 'staging/nodetool-status.txt': status })
+  expect(offer(snapshot, 'staging/cass1').problem).toMatch(/cannot be matched.* Or click the address/)
+  expect(offer(snapshot, 'cass1')).toMatchObject({ offers: [{ status: 'OK' }], problem: expect.stringContaining('staging/cass1') })
 })
 
 test.each([
