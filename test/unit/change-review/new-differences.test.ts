@@ -76,6 +76,32 @@ test.each<[string, string, string | RegExp, string]>([
   expect(review(committed, from, to).map(finding => finding.rule)).not.toContain(rule)
 })
 
+test('a node without files does not count as different', () => {
+  const committed = `${withValues('concurrent_writes', 64)}#- dc1/db1/jvm-server.options
+-Xms8G
+-Xmx8G
+#- foretell.yaml
+datacenters:
+  dc1: { nodes: 3 }
+`
+  expect(buildTracedSnapshot(parseFixture(committed)).clusters[0]!.nodes.length).toBeGreaterThan(1)
+  for (const [from, to] of [
+    [/writes: 64/g, 'writes: 96'],
+    [/8G/g, '12G'],
+  ] as const)
+    expect(review(committed, from, to).map(finding => finding.rule)).not.toContain(rule)
+})
+
+test('a flag that has taken the place of another is not just removed', () => {
+  const flags = ['-XX:ConcGCThreads=4', '-XX:ConcGCThreads=8', '-XX:ParallelGCThreads=12']
+  const options = flags.map((flag, index) => `#- dc1/db${index + 1}/jvm-server.options\n-Xms8G\n-Xmx8G\n${flag}\n`)
+  const { files: before, ...fixture } = parseFixture(`#- cluster: 1x3\n${options.join('')}`)
+  const files = before.map(file => ({ ...file, text: file.text.replace('ParallelGC', 'ConcGC') }))
+
+  const { findings } = analyzeFixture({ ...fixture, files, before })
+  expect(findings.map(finding => [finding.rule, listFixes(finding)])).toEqual([[rule, []]])
+})
+
 test('a change that has another finding gets no second one', () => {
   const twins = withValues('concurrent_writes', 128, 128, 128, 128, 256, '256 # second')
   expect(review(twins, '256 #', '25 #').map(finding => finding.rule)).toEqual(['drift/differs-in-datacenter'])

@@ -1,9 +1,11 @@
 /** Lists the values that an edit gives a node, in the lines on which nodes may differ by choice. */
 
+import type { EditedSpan } from '../../changes/edited-span.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { collectJvmOptions, listJvmOptionChanges } from '../../changes/option-changes.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
 import { type Entity, nodeSettingEntity, settingEntity } from '../../model/entity.ts'
+import { getHeap } from '../../model/node/heap.ts'
 import { mayShow } from '../../model/node/may-show.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
@@ -34,7 +36,7 @@ export interface EditedValue {
   readonly span: Span
   readonly otherSpans?: readonly Span[]
   readonly committedSpan: Span | undefined
-  /** Returns equal texts for nodes that have equal values. */
+  /** Returns equal texts for nodes that have equal values, and undefined if the files do not show the value. */
   readonly read: (node: Node) => string | undefined
   /** Returns no edits if restoring the committed value may do harm. */
   readonly restore: () => readonly TextEdit[]
@@ -43,8 +45,23 @@ export interface EditedValue {
 export const listEditedValues = (pair: BeforeAfter<Node>): readonly EditedValue[] =>
   pair.before === pair.after ? [] : [...listSettings(pair), ...listFlags(pair), ...listMtus(pair)]
 
+/** A new line may stand where another was, as `-XX:+UseZGC` does for `-XX:+UseG1GC`. Removing it is then no way back. */
+const mayReplaceOther = (committedSpan: Span | undefined, changes: readonly Pick<EditedSpan, 'side'>[]): boolean =>
+  !committedSpan && changes.some(({ side }) => side === 'before')
+
+function readSetting(node: Node, name: string): string | undefined {
+  const fact = getSetting(node, name)
+  return node.yaml && fact.kind !== 'unknown' ? JSON.stringify([knownValue(fact)]) : undefined
+}
+
+function readFlag(node: Node, key: string): string | undefined {
+  const options = collectJvmOptions(node)
+  return options.get(key)?.normalized ?? (options.size > 0 || getHeap(node).maxBytes.kind === 'absent' ? '' : undefined)
+}
+
 function listSettings(pair: BeforeAfter<Node>): readonly EditedValue[] {
-  return listSettingChanges(pair).flatMap(({ name, before, after, side }): EditedValue | [] => {
+  const changes = listSettingChanges(pair)
+  return changes.flatMap(({ name, before, after, side }): EditedValue | [] => {
     const path = name.split('.')
     const [committedSpan, span] = [pair.before, pair.after].map(node => findEntry(node, path)?.value?.span)
     if (side === 'before' || !span || after === undefined || !isComparedSetting(path[0]!)) return []
@@ -59,8 +76,9 @@ function listSettings(pair: BeforeAfter<Node>): readonly EditedValue[] {
       after,
       span,
       committedSpan,
-      read: node => JSON.stringify(knownValue(getSetting(node, name))),
-      restore: () => [restoreSetting(pair.after, pair.before, path) ?? []].flat(),
+      read: node => readSetting(node, name),
+      restore: () =>
+        mayReplaceOther(committedSpan, changes) ? [] : [restoreSetting(pair.after, pair.before, path) ?? []].flat(),
     }
   })
 }
@@ -69,9 +87,8 @@ function listSettings(pair: BeforeAfter<Node>): readonly EditedValue[] {
 const getName = (key: string): string => key.split(' ')[0]!
 
 function listFlags(pair: BeforeAfter<Node>): readonly EditedValue[] {
-  const changes = listJvmOptionChanges(pair).filter(
-    ({ key, side }) => side === 'after' && !omittedFlagPattern.test(key),
-  )
+  const all = listJvmOptionChanges(pair)
+  const changes = all.filter(({ key, side }) => side === 'after' && !omittedFlagPattern.test(key))
   const findSpan = (node: Node, key: string) => collectJvmOptions(node).get(key)?.span
 
   // The other sizes of a heap change with its maximum, and go back with it.
@@ -79,7 +96,7 @@ function listFlags(pair: BeforeAfter<Node>): readonly EditedValue[] {
 
   return changes.flatMap((change): EditedValue | [] => {
     const { key: id, before, after } = change
-    const span = findSpan(pair.after, id)
+    const [committedSpan, span] = [findSpan(pair.before, id), findSpan(pair.after, id)]
     const isHeap = id === '-Xmx'
 
     // A value that `mayShow` refuses is undefined here.
@@ -89,7 +106,7 @@ function listFlags(pair: BeforeAfter<Node>): readonly EditedValue[] {
       const edits = (isHeap ? sizes : [change]).map(({ key }) =>
         restoreFlag(getName(key), findSpan(pair.after, key)!, findSpan(pair.before, key)),
       )
-      return edits.every(edit => edit !== undefined) ? edits : []
+      return !mayReplaceOther(committedSpan, all) && edits.every(edit => edit !== undefined) ? edits : []
     }
     const name = getName(id)
     return {
@@ -101,8 +118,8 @@ function listFlags(pair: BeforeAfter<Node>): readonly EditedValue[] {
       after,
       span,
       otherSpans: isHeap ? sizes.map(size => size.span) : [],
-      committedSpan: findSpan(pair.before, id),
-      read: node => collectJvmOptions(node).get(id)?.normalized,
+      committedSpan,
+      read: node => readFlag(node, id),
       restore,
     }
   })

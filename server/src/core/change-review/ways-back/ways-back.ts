@@ -89,12 +89,13 @@ const listMarkedLines = ({ span, sharedBy = [] }: RawFinding): readonly string[]
 function weighValues(pairs: readonly BeforeAfter<Node>[]): readonly WeighedValue[] {
   return [...groupBy(pairs.flatMap(listEditedValues), ({ id }) => id).values()].flatMap(edited => {
     const { key, read } = edited[0]!
-    const had = new Set(pairs.map(pair => read(pair.before)))
-    const isRollOut = new Set(pairs.map(pair => read(pair.after))).size === 1
+    const known = pairs.filter(pair => (read(pair.before) ?? read(pair.after)) !== undefined)
+    const had = new Set(known.map(pair => read(pair.before)))
+    const isRollOut = new Set(known.map(pair => read(pair.after))).size <= 1
     const hasDiffered = had.size > 1
 
     // A port or a keystore that no two nodes shared belongs to its node, as an address does.
-    const mustDiffer = had.size === pairs.length && /port$|(?:key|trust)store/i.test(key)
+    const mustDiffer = had.size === known.length && /port$|(?:key|trust)store/i.test(key)
 
     // Where all agreed, the rules of drift see the edit, but they have no fix for a heap.
     const isWatched = !isRollOut && (key === heapKey || (hasDiffered && !mustDiffer))
