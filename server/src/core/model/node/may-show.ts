@@ -73,7 +73,8 @@ export function hideSettingParts(node: Node, key: string, value: SettingValue, o
 function isKnownPlace({ place, key, text, isQuoted }: PlacedValue): boolean {
   switch (place) {
     case 'wireguard':
-      if (keyFilePattern.test(text) || text.split(' ').every(isNetworkWord)) return true
+      if (keyFilePattern.test(text) || text.replaceAll(';', ' ').replaceAll(',', ' ').split(' ').every(isNetworkWord))
+        return true
       return takesNoCommand(
         key,
         wireguardKeyDocs.map(doc => doc.key),
@@ -84,6 +85,8 @@ function isKnownPlace({ place, key, text, isQuoted }: PlacedValue): boolean {
         rackdcKeys.map(doc => doc.key),
       )
     case 'java-option':
+      // The command that Cassandra's own script has.
+      if (text.replace('"', '') === 'kill -9 %p') return true
       if (key.startsWith('-XX:')) return /^\d+[kmg]?$/i.test(text) || takesNoCommand(key.slice(4), listJavaFlagNames())
       if (/^-(?:X(?!run|X)|-)/.test(key) || isListedJavaOption(key)) return true
       return isQuoted === true && ownPropertyPattern.test(key) && maskMachineMade(text) === text
@@ -111,15 +114,16 @@ const keyFilePattern = /^(?:private|preshared)-key [\w./%@-]{1,200};?$/
 /** A hook that only adds a route or opens a port has no room for a secret. Fixes write such hooks. */
 const networkWords = new Set(
   [
-    'ip route add replace del dev via %i wg0 sysctl net.ipv4.ip_forward=1',
+    'ip route addr add replace del dev via %i wg0 eth0 sysctl net.ipv4.ip_forward=1',
     'iptables ip6tables INPUT FORWARD tcp udp --dport ACCEPT DROP REJECT',
+    'nat mangle OUTPUT POSTROUTING MASQUERADE --tcp-flags SYN RST TCPMSS --set-mss --clamp-mss-to-pmtu',
   ].flatMap(line => line.split(' ')),
 )
 
 const isNetworkWord = (word: string): boolean =>
-  networkWords.has(word) || /^(?:-\w|\d{1,5})$/.test(word) || parseIpPrefix(word) !== undefined
+  word === '' || networkWords.has(word) || /^(?:-\w|\d{1,5})$/.test(word) || parseIpPrefix(word) !== undefined
 
-const quantityPattern = /^["']?\d{1,12} ?(?:[nuµm]?s|[mhd]|(?:[KMG]i)?B(?:\/s)?)["']?$/i
+const quantityPattern = /^["']?\d{1,12} ?(?:[nuµm]?s|[mhd]|[KMGT]?i?B(?:\/s)?)["']?$/i
 
 /** Lists the keys of all versions, at any depth. */
 const listSettingNames = lazy((): readonly string[] => {
