@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { writeCluster } from '../../scenarios/workspace/small-estate.ts'
 import { createTempFolder } from '../entry/temp-folder.ts'
 
-type Files = Record<string, string>
+/** An undefined text removes the file. */
+type Files = Record<string, string | undefined>
 
 const schemaPath = 'prod/schema.cql'
 const toMap = (factors: string) => `{'class': 'NetworkTopologyStrategy', ${factors}}`
@@ -33,7 +34,7 @@ const newReplicas = {
 
 async function run(base: Files, edit: Files, ...argv: string[]): Promise<string> {
   const place = (folder: string, files: Files) =>
-    Object.entries(files).map(([path, text]) => [`${folder}/${path}`, text])
+    Object.entries(files).flatMap(([path, text]) => (text === undefined ? [] : [[`${folder}/${path}`, text]]))
   const folder = createTempFolder(
     Object.fromEntries([...place('old', base), ...place('new', { ...base, ...edit })]),
     'new',
@@ -58,4 +59,11 @@ describe('an edit that adds a datacenter and replicates to it', () => {
 
 test('a plan that is refused does not invite its next step', async () => {
   expect(await run({ ...production, ...variableFactor }, newNodes, 'diff')).not.toContain('The next step is')
+})
+
+test('an edit that removes a datacenter with its replicas is out of order beside a variable RF', async () => {
+  const base = { ...production, ...newNodes, ...newReplicas, ...variableFactor }
+  const dropped = `${newReplicas[schemaPath]}ALTER KEYSPACE carts WITH replication = ${toMap("'oslo': 3")};\n`
+  const removed = Object.fromEntries(Object.keys(newNodes).map(path => [path, undefined]))
+  expect(await run(base, { ...removed, [schemaPath]: dropped }, 'diff')).toContain('skips or combines steps')
 })

@@ -97,7 +97,7 @@ export const changeRfProcedure: Procedure = {
       ),
     )
     const refusal = refuseAbandonedKeyspaces(filled.map(({ keyspace }) => findKeyspace(cluster, keyspace)!))
-    if (refusal) return err(refusal)
+    if (refusal && !request.ignoresAssumptions) return err(refusal)
 
     const sourceless = filled.find(change => findSource(change) === undefined)
     if (sourceless)

@@ -74,12 +74,12 @@ export const removeDatacenterProcedure: Procedure = {
   plan(request, state) {
     const removal = resolveRemoval(request, state)
     if (!removal.ok) return removal
-    return request.isDead ? planDeadDatacenterRemoval(request, removal.value) : planLiveRemoval(removal.value)
+    return request.isDead ? planDeadDatacenterRemoval(request, removal.value) : planLiveRemoval(request, removal.value)
   },
 }
 
 function resolveRemoval(
-  { datacenter, to, isDead = false }: PlanRequest,
+  { datacenter, to, isDead = false, ignoresAssumptions }: PlanRequest,
   start: PlanClusterState,
 ): Result<DatacenterRemoval, PlanError> {
   const { cluster } = start
@@ -90,7 +90,7 @@ function resolveRemoval(
   const affected = cluster.keyspaces.filter(
     keyspace => isMappedTo(keyspace, datacenter) || findAbandonedData(keyspace)?.factors.has(datacenter),
   )
-  const refusal = !isDead && refuseAbandonedKeyspaces(affected)
+  const refusal = !isDead && !ignoresAssumptions && refuseAbandonedKeyspaces(affected)
   if (refusal) return err(refusal)
 
   const joining = findJoiningNodes(cluster).datacenters
@@ -114,7 +114,7 @@ function resolveRemoval(
   const unknown = cluster.keyspaces.filter(
     keyspace => !findRfByDatacenter(keyspace) && getRingReplication(keyspace)?.kind !== 'simple',
   )
-  if (unknown.length > 0)
+  if (unknown.length > 0 && !ignoresAssumptions)
     return err(
       joinSentences(
         msg`The replication of [keyspace|keyspaces] ${unknown.map(code)} is unknown or has transient replicas,`,
@@ -128,13 +128,13 @@ function resolveRemoval(
   return problem === undefined ? ok({ start, datacenter, successor, nodes, isDead }) : err(problem)
 }
 
-function planLiveRemoval(removal: DatacenterRemoval): Result<PlanOutline, PlanError> {
+function planLiveRemoval(request: PlanRequest, removal: DatacenterRemoval): Result<PlanOutline, PlanError> {
   const { start, datacenter, successor, nodes } = removal
   const { cluster } = start
 
   const remaining = cluster.nodes.length - nodes.length
   const oversized = listOversizedSimpleKeyspaces(cluster, remaining)
-  if (oversized.length > 0)
+  if (oversized.length > 0 && !request.ignoresAssumptions)
     return err(
       joinTexts(
         msg`[Keyspace|Keyspaces] ${oversized.map(code)} [uses|use] SimpleStrategy`,
