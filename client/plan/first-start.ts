@@ -1,7 +1,6 @@
 /** Says what an edit means for the work of a first start that is ticked already. This file does not use the DOM. */
 
 import { unique } from '../../server/src/core/collections/lists.ts'
-import { code, msg } from '../../server/src/core/format/message-template.ts'
 import { formatList } from '../../server/src/core/format/text-format.ts'
 import type { PlanView, StartTopic, WatchedValue } from '../../server/src/lsp/plan-requests.ts'
 
@@ -14,7 +13,7 @@ export function describeLateEdits({ watched }: PlanView, ticks: TickedValues = {
   const listChanged = (topic: StartTopic): readonly string[] => {
     const sums = new Map(ticks[topic]?.values.map(({ name, host, sum }) => [`${name} ${host}`, sum]))
     const changed = watched?.[topic]?.filter(({ name, host, sum }) => (sums.get(`${name} ${host}`) ?? sum) !== sum)
-    return unique(changed?.map(({ name }) => code(name)) ?? [])
+    return unique(changed?.map(({ name }) => `\`${name}\``) ?? [])
   }
   const [tunnels, files, stored] = [listChanged('tunnel-files'), listChanged('node-files'), listChanged('start')]
 
@@ -27,7 +26,7 @@ export function describeLateEdits({ watched }: PlanView, ticks: TickedValues = {
       stored.length === 0 &&
       `You changed ${formatList(files, 6)} after you copied the nodes' files. Copy each again${restart}.`,
   ]
-  const warning = msg`Nodes that have started still have the old [value|values] of ${stored}. Restore [it|them], unless those nodes can start again with empty data directories.`
+  const warning = `Nodes that have started still have the old value of ${formatList(stored, 6)}. Undo that edit, unless those nodes can start again with empty data directories.`
 
   return [
     ...(stored.length > 0 ? [{ kind: 'bad', text: warning } as const] : []),

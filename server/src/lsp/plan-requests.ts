@@ -5,6 +5,7 @@ import type { PlanField, PlanFields } from '../core/editor/plan-fields.ts'
 import type { PlanToOpen } from '../core/editor/remedy-actions.ts'
 import type { FilledValues } from '../core/format/fill-values.ts'
 import type { StartTopic } from '../core/new-cluster/first-start-steps.ts'
+import type { WatchedValue, WatchedValues } from '../core/new-cluster/first-start-watch.ts'
 import type { PlanLine, PlanPage, PlanStepPage } from '../core/plans/plan-page.ts'
 import type { PlanQuestion } from '../core/plans/plan-questions.ts'
 import type { PlanRequest } from '../core/plans/procedure.ts'
@@ -15,7 +16,7 @@ import type { WorkspaceParams } from './custom-requests.ts'
 export const planRequest = 'foretell/plan'
 export const fillValueRequest = 'foretell/fillValue'
 
-export type { PlanField, PlanQuestion, PlanToOpen, StartTopic }
+export type { PlanField, PlanQuestion, PlanToOpen, StartTopic, WatchedValue }
 
 export interface PlanParams extends WorkspaceParams {
   /**
@@ -95,14 +96,7 @@ export interface PlanView extends PlanPage, PlanFields {
   /** Set if it starts at an earlier commit: the `since` of a new plan that starts now. */
   readonly newStart?: string
   /** For a first start: what the work of each topic rests on. */
-  readonly watched?: { readonly [T in StartTopic]?: readonly WatchedValue[] } | undefined
-}
-
-/** A file, or a value of one host. */
-export interface WatchedValue {
-  readonly name: string
-  readonly host?: string
-  readonly sum: number
+  readonly watched?: WatchedValues | undefined
 }
 
 export interface StepView extends PlanStepPage {

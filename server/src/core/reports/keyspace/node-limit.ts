@@ -1,29 +1,29 @@
 /** Why fewer nodes may fail than a level has replicas to spare, read from the failure that first breaks it. */
 
 import { hasPartition } from '../../analysis/failure/gossip-views.ts'
-import { type FailureUnit, resolveFailureUnits } from '../../analysis/network/reachability.ts'
+import { type Failure, resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { escapeMarkdownText } from '../../format/escape.ts'
 import { msg } from '../../format/message-template.ts'
-import type { RequestAssessment } from '../../simulation/assessment/assess-request.ts'
 import { addDownNodes } from '../../simulation/assessment/down-node-impact.ts'
 import { getSimulatedCluster } from '../../simulation/assessment/simulated-failure.ts'
-import { type ExpectedRequest, hasDefaultCommitLevel } from '../../simulation/requests/workload-requests.ts'
+import { hasDefaultCommitLevel } from '../../simulation/requests/workload-requests.ts'
 import type { Scenario } from '../../simulation/scenario/scenario.ts'
-import { tryUnits } from '../../simulation/tolerance/failure-search.ts'
+import { type AssessedCluster, assessFailure, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
 import { toFailureUnit } from '../../simulation/wording/unit-names.ts'
 import { groupRequirements } from './explain-quorum.ts'
 import type { LevelInUse } from './level-in-use.ts'
+import { replaceRequests } from './weakest-failure.ts'
 
 /** With more words, a cell would take a second line. */
 const maxReasonLength = 30
 
 /** Returns the number of nodes that may fail, and the reason unless that is the replicas minus those needed. */
-export function describeToleratedNodes(scenario: Scenario, used: LevelInUse): string {
+export function describeToleratedNodes(subject: AssessedCluster, used: LevelInUse): string {
   const { nodes, spare, isLowerBound } = used
   if (nodes === Math.max(0, spare)) return describeSpareReplicas(used)
 
-  const reason = nodes > spare ? 'with a failover' : (findReason(scenario, used) ?? 'as no more is proven')
+  const reason = nodes > spare ? 'with a failover' : (findReason(subject, used) ?? 'as no more is proven')
   const cell = `${nodes}${isLowerBound ? ' or more' : ''}, ${reason}`
   return cell.length > maxReasonLength ? cell : `${cell} (replicas allow ${Math.max(0, spare)})`
 }
@@ -39,14 +39,18 @@ export function describeSpareReplicas({ required, spare }: LevelInUse): string {
 
 const dependencyReasons = { role: 'because of logins', views: 'because of views' }
 
-function findReason(scenario: Scenario, { requests, limit }: LevelInUse): string | undefined {
+function findReason(subject: AssessedCluster, { level, requests, limit }: LevelInUse): string | undefined {
   if (limit.role) return dependencyReasons.role
 
   // A cut set has no assessment yet.
+  const { scenario } = subject
+  const { topology, network } = getSimulatedCluster(scenario)
   const units = limit.units ?? limit.cutSets?.sets[0]?.map(name => toFailureUnit('node', name)) ?? []
-  for (const request of requests) {
-    const { assessment } = tryUnits({ basis: scenario, request, dependencies: 'stated', knownNodesOnly: true }, units)
-    const reason = assessment && assessment.result !== 'ok' && explainFailure(scenario, request, units, assessment)
+  const failure = addDownNodes(scenario, resolveFailureUnits(topology, network, units).failure)
+
+  for (const request of assessFailure(replaceRequests(subject, requests), failure, true).results) {
+    const isBroken = request.result !== 'ok' && request.level === level && request.keyspace === requests[0]!.keyspace
+    const reason = isBroken && explainFailure(scenario, request, failure, units.length)
     if (reason) return reason
   }
 
@@ -57,20 +61,20 @@ function findReason(scenario: Scenario, { requests, limit }: LevelInUse): string
 /** Returns undefined if the request only lacks replicas that are down. */
 function explainFailure(
   scenario: Scenario,
-  request: ExpectedRequest,
-  units: readonly FailureUnit[],
-  { outcome, hasNoCoordinator, unmet }: RequestAssessment,
+  request: RequestResult,
+  failure: Failure,
+  size: number,
 ): string | undefined {
+  const { outcome, hasNoCoordinator, unmet } = request
   if (hasNoCoordinator && request.failover.length === 0)
-    return msg`because clients need 1 of ${units.length} live [node|nodes] in ${escapeMarkdownText(request.client)}`
+    return msg`because clients need 1 of ${size} live [node|nodes] in ${escapeMarkdownText(request.client)}`
   if (hasNoCoordinator) return 'because clients need a node to connect to'
   if (unmet) return dependencyReasons[unmet.dependency.kind]
   if (outcome.changingNodes) return 'because a node joins or leaves'
   if (outcome.freshness === 'empty') return 'because new replicas are empty'
 
   const simulated = getSimulatedCluster(scenario)
-  const { failure } = resolveFailureUnits(simulated.topology, simulated.network, units)
-  if (outcome.routeDoubt || hasPartition(simulated, addDownNodes(scenario, failure))) return 'because of the tunnels'
+  if (outcome.routeDoubt || hasPartition(simulated, failure)) return 'because of the tunnels'
 
   if (request.replication.kind === 'simple' && isLocalLevel(request.level) && simulated.topology.datacenters.length > 1)
     return 'because of SimpleStrategy'
