@@ -48,7 +48,7 @@ test.each([
   ['LOCAL_QUORUM', '3 of 5 | 1, because only 4 replicas exist', cluster('1x4', "'dc1': 5")],
   [
     'LOCAL_QUORUM',
-    '2 of 2 | 1, with a failover (replicas allow 0) | ●●● works in dc2',
+    '2 of 2 | 1 or more, with a failover (replicas allow 0) | ●●● works in dc2',
     cluster('2x3', "'dc1': 2, 'dc2': 3") +
       at('LOCAL_QUORUM', 'clients: [dc1], failover: [dc2], failoverWhen: unavailable'),
   ],
@@ -99,7 +99,7 @@ test('the sum of reads and writes names its datacenter if the factors differ', (
 test('a sentence of two lines takes the room of a row for comparison, and not of a level in use', () => {
   expect(hover(cluster('2x3')).match(/^\| [A-Z_]{3,}/gm)).toEqual(['| LOCAL_QUORUM', '| QUORUM'])
   expect(hover(cluster('2x3') + workload('read: LOCAL_QUORUM, write: EACH_QUORUM, serial: LOCAL_SERIAL'))).toContain(
-    '| Level (1 more in use) |',
+    '| Level (1 more not shown) |',
   )
 })
 

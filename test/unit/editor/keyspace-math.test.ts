@@ -116,7 +116,7 @@ test('replicas without a node do not count', () => {
 test('SimpleStrategy ensures no local replicas', () => {
   expect(show(open('2x3', "'replication_factor': 3", 'LOCAL_QUORUM'))).toMatchInlineSnapshot(`
     "LOCAL_QUORUM fails in dc1 even with all nodes up
-    LOCAL_QUORUM needs a majority of the 3 replicas: ⌊3/2⌋ + 1 = 2, in its datacenter, which SimpleStrategy does not ensure.
+    LOCAL_QUORUM needs a majority of the 3 replicas: ⌊3/2⌋ + 1 = 2, in its datacenter, where SimpleStrategy may put fewer.
     | Level | Needs | Nodes may fail | Now |
     | --- | --- | --- | --- |
     | LOCAL_QUORUM (yours) | 2 of 3 | 0, because of SimpleStrategy (replicas allow 1) | ○○○ fails |

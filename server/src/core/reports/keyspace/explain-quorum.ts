@@ -60,7 +60,7 @@ export function describeNeeds(
     const isLocal = all.length > 1 && datacenters.length > 0 && !isScattered
     const names = msg`${datacenters.length > 1 && 'each of '}${datacenters}`
     const place = isLocal ? ` in ${datacenters.length === all.length ? everywhere : names}` : ''
-    const scattering = isScattered && ', in its datacenter, which SimpleStrategy does not ensure'
+    const scattering = isScattered && ', in its datacenter, where SimpleStrategy may put fewer'
     return msg`${level} needs ${describeAmount(level, group, place)}${shortage || scattering}.`
   })
 }

@@ -45,7 +45,7 @@ export interface LevelInUse {
   readonly spare: number
   /** The nodes that may be down, whichever they are. Roles, views and routes can make them fewer than `spare`. */
   readonly nodes: number
-  /** Replicas are left to spare, and the files do not show whether one more node may be down. */
+  /** The replicas do not set that number, and the files do not show whether one more node may be down. */
   readonly isLowerBound: boolean
   /** The smallest failure that may break the requests. */
   readonly limit: FailureSize
@@ -139,6 +139,6 @@ export function measureLevel(
   const { mayFail, fails } = single.mayFail.size <= 1 || most === 1 ? single : find({})
   const nodes = single.mayFail.size <= 1 ? 0 : Math.min(most, Math.max(1, mayFail.size - 1))
   const limit = fails.size === mayFail.size ? fails : mayFail
-  const isLowerBound = nodes > 0 && nodes < spare && fails.size > nodes + 1
+  const isLowerBound = nodes > 0 && nodes !== spare && fails.size > nodes + 1
   return { level, requests, required: rows.flatMap(({ required }) => required), spare, nodes, limit, isLowerBound }
 }
