@@ -96,10 +96,10 @@ test.each([
 test('at RF 1, an operator neither cleans up by itself nor scales down without a backup', () => {
   const state = createClusterState(parseFixtureFiles(cassOperator.replace(/'dc1': \d/, "'dc1': 1")))
   expect(planText(state, 'add-node', '--new a')).toMatch(
-    /add the annotation \S+no-cleanup.*Apply the edited.*FatClient.*passed its Verify.*"cleanup".*Remove the annotation/s,
+    /add the annotation \S+no-cleanup.* Edit .*Apply the edited.*FatClient.*passed its Verify.*"cleanup".*Remove the annotation/s,
   )
   const node = state.cluster.nodes.at(-1)!.name
-  expect(planText(state, 'decommission', `--node ${node}`)).toMatch(/Take a backup.*TRUNCATE.*Apply the edited/s)
+  expect(planText(state, 'decommission', `--node ${node}`)).toMatch(/Take a backup.*TRUNCATE.* Edit .*Apply the edited/s)
 })
 
 test.each([

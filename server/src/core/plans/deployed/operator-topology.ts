@@ -51,7 +51,7 @@ export function adaptTopologyStep(step: PlannedStep, before: Cluster, surface: S
       ...(removed[0] && mayHaveSingleReplicas(before) ? [backupPrecondition] : []),
     ],
     pendingEdits: replaced[0] ? [] : step.pendingEdits,
-    actions: [...earlier, ...content.actions, ...later],
+    actions: [...earlier.map(action => ({ ...action, precedesEdits: action.purpose === 'forget-ranges' })), ...content.actions, ...later],
     outOfOrder: content.outOfOrder,
     hasCaution: content.hasCaution ?? false,
   }
@@ -119,7 +119,7 @@ function describeScaleUp(cluster: Cluster, nodes: readonly Node[], surface: Surf
 
   return {
     actions: [
-      ...(postponesCleanup(cluster) ? [{ kind: 'do', instruction: annotate } as const] : []),
+      ...(postponesCleanup(cluster) ? [{ kind: 'do', instruction: annotate, precedesEdits: true } as const] : []),
       { ...apply, verify: joinSentences(apply.verify, logCheck && `Also check each new pod. ${logCheck}`) },
     ],
     outOfOrder: 'The Kubernetes operator rejects another size change until the new nodes have joined.',
