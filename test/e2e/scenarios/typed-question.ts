@@ -79,7 +79,10 @@ export async function run(stage: Stage): Promise<void> {
     await picture('kept')
     await page.keyboard.press('Control+S')
     await page.locator('.tab.dirty').waitFor({ state: 'detached' })
-    assert.match(readFileSync(join(folder, 'foretell.yaml'), 'utf8'), /orders-production:\s+assertions:\s+- orders survives rack/)
+    assert.match(
+      readFileSync(join(folder, 'foretell.yaml'), 'utf8'),
+      /orders-production:\s+assertions:\s+- orders survives rack/,
+    )
   })
   await step('output that is saved after a paste counts, and an early Enter takes the only row', async () => {
     await page.keyboard.press('Control+End')

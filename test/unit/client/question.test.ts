@@ -167,7 +167,10 @@ describe('a paste with all nodes up', () => {
 })
 
 test('if only the tokens are unknown, the button asks for `nodetool ring`', async () => {
-  const files = Object.entries(ordersFiles).map(([path, text]) => [path, text.replace('num_tokens: 16', 'num_tokens: 1')])
+  const files = Object.entries(ordersFiles).map(([path, text]) => [
+    path,
+    text.replace('num_tokens: 16', 'num_tokens: 1'),
+  ])
   const editor = await openEditor(Object.fromEntries(files))
   await editor.run('simulate', 'cass4 cass5')
   expect(editor.getPage().read('.step:has(.unknown)')).toEqual([expect.stringContaining('Paste nodetool ring')])

@@ -61,7 +61,10 @@ test('a node that saved output cannot be matched to is reported', () => {
   const status = formatStatus(createRunningNodes(['UN', 'UN', 'DN'], 1, 'b'))
   const snapshot = loadTexts({ ...ordersFiles, 'staging/nodetool-status.txt': status })
   expect(offer(snapshot, 'staging/cass1').problem).toMatch(/cannot be matched.* Or click the address/)
-  expect(offer(snapshot, 'cass1')).toMatchObject({ offers: [{ status: 'OK' }], problem: expect.stringContaining('staging/cass1') })
+  expect(offer(snapshot, 'cass1')).toMatchObject({
+    offers: [{ status: 'OK' }],
+    problem: expect.stringContaining('staging/cass1'),
+  })
 })
 
 test.each([
@@ -102,6 +105,8 @@ test('a row names the saved output, and the nodes that are already down', () => 
 })
 
 test('`simulate` names the cluster if the workspace has another', async () => {
-  expect(await runText(ordersFiles, 'simulate --lose cass4')).toMatch(/^OK .*\n\nThis answer is about cluster orders-production/)
+  expect(await runText(ordersFiles, 'simulate --lose cass4')).toMatch(
+    /^OK .*\n\nThis answer is about cluster orders-production/,
+  )
   expect(await runText(paymentsFiles, 'simulate --lose dublin')).not.toContain('This answer is about')
 })
