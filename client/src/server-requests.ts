@@ -15,7 +15,6 @@ export type {
   ClusterTreeNode,
   CompareParams,
   CompareResponse,
-  FailureTargetItem,
   LspFileLocation,
   MigrateResponse,
   SimulateParams,
@@ -33,7 +32,6 @@ type ClusterMapsParams = sketches.SketchParams & {
 
 interface ServerRequests {
   [requests.simulateRequest]: (params: requests.SimulateParams) => requests.SimulateResponse
-  [requests.failureTargetsRequest]: (params: requests.WorkspaceParams) => readonly requests.FailureTargetItem[]
   [requests.whatIfRequest]: (params: requests.WhatIfParams & sketches.SketchParams) => WhatIfEditorResponse
   [requests.clusterMapsRequest]: (params: ClusterMapsParams) => requests.ClusterMapsResponse
   [requests.smallestFailureRequest]: (

@@ -27,7 +27,11 @@ async function start(files: Readonly<Record<string, string>>, hasBase = true): P
 
 async function listActions(path: string): Promise<readonly CodeAction[]> {
   const position = getPosition(scripts[path]!, '-1')
-  const params = { textDocument: { uri: lsp.uri(path) }, range: { start: position, end: position }, context: {} }
+  const params = {
+    textDocument: { uri: lsp.uri(path) },
+    range: { start: position, end: position },
+    context: { diagnostics: [] },
+  }
   const actions = await lsp.request<CodeAction[]>('textDocument/codeAction', params)
   return actions.filter(({ edit }) => edit)
 }
@@ -81,7 +85,7 @@ test('a script that Flyway skips can be renamed, and the title says what it will
   const path = 'db/V3_drop_items.cql'
   await start({ [path]: 'DROP TABLE shop.items;\n' }, false)
   const range = { start: { line: 0, character: 1 }, end: { line: 0, character: 1 } }
-  const params = { textDocument: { uri: lsp.uri(path) }, range, context: {} }
+  const params = { textDocument: { uri: lsp.uri(path) }, range, context: { diagnostics: [] } }
   const [action] = await lsp.request<CodeAction[]>('textDocument/codeAction', params)
   expect(action!.title).toMatch(/^Rename the file to V3__drop_items\.cql \(.*table items/)
   expect(action!.edit).toEqual({
