@@ -38,6 +38,9 @@ export async function runSampleStep(
   await server.whenAnalyzed()
   if (step === 'simulate') return vscode.commands.executeCommand('foretell.simulate')
 
+  // The hover has the help of the warning, and the Problems view its headline.
+  if (step === 'warning') await vscode.commands.executeCommand('workbench.action.problems.focus')
+
   const document = await vscode.workspace.openTextDocument(vscode.Uri.joinPath(folder, 'schema.cql'))
   const match = (step === 'warning' ? /'dublin': / : /KEYSPACE \w/).exec(document.getText())
   const position = document.positionAt(match ? match.index + match[0].length : 0)

@@ -64,7 +64,8 @@ export async function run(stage: Stage): Promise<void> {
   await step('the first button opens the sample at its warning, whose fix ends it', async () => {
     await press('warning', 'Show the Warning')
     await pickFolder(folder, 'own', 'Copy Here')
-    await hover('fails when one node in dublin is down').waitFor({ timeout: 180_000 })
+    await hover('Raise the RF of shop to 3').waitFor()
+    await page.locator('.markers-panel .monaco-list-row', { hasText: 'fails when one node in dublin' }).waitFor()
     await expectDone('warning')
     await picture('warning')
     await editor.openQuickFix('Change 2 to 3')
