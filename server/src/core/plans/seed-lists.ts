@@ -2,15 +2,18 @@
 
 import { isVersionCertainlySince } from '../catalog/cassandra-version.ts'
 import { listSeedTexts } from '../changes/setting-changes.ts'
+import { unique } from '../collections/lists.ts'
 import { normalizeIpAddress } from '../ip/ip-network.ts'
 import { findSeedsScalar } from '../model/node/identity-settings.ts'
-import type { Node } from '../model/node/node.ts'
+import type { Node, SeedEntry } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
 import { parseCassandraYaml } from '../syntax/yaml/cassandra-yaml.ts'
+import { listDatacenterNodes } from './data-commands.ts'
 import type { PlanFileDrafts } from './file-drafts.ts'
 import { getReloadSeedsCommand } from './operator-commands.ts'
 import type { PlanClusterState, PlanStepAction } from './procedure.ts'
 import { buildRestartActions } from './rolling-restart.ts'
+import { findTypedNode } from './typed-edit.ts'
 
 /** Rewrites the seed list of every node. `update` receives the entries as written, without surrounding spaces. */
 export function writeSeeds(
@@ -49,6 +52,30 @@ export function findTypedSeeds({ typed }: PlanClusterState, members: readonly No
   return isUsable && seeds?.length && seeds.every(seed => names.has(normalizeIpAddress(seed) ?? seed))
     ? seeds
     : undefined
+}
+
+/**
+ * Gives every node seeds in a new datacenter. Those that the user has typed are final. Only a named procedure goes on
+ * to add some to a list that has none there.
+ */
+export function draftDatacenterSeeds(drafts: PlanFileDrafts, state: PlanClusterState, datacenter: string): void {
+  const nodes = listDatacenterNodes(state.cluster, datacenter)
+  const names = new Set(nodes.flatMap(listSeedNames))
+  const isLocal = ({ address, host }: SeedEntry): boolean => names.has(address ?? host)
+  const listSeeds = (node: Node | undefined) => node && knownValue(node.seeds)?.map(({ value }) => value)
+
+  const typedLists = state.cluster.nodes.map(({ name }) => listSeeds(findTypedNode(state, name)))
+  const typedLocal = typedLists.find(seeds => seeds?.some(isLocal))?.filter(isLocal)
+  const added = typedLocal?.map(({ text }) => text) ?? chooseSeeds(nodes)
+
+  for (const [index, node] of state.cluster.nodes.entries()) {
+    const typed = typedLists[index]
+    const isFinal = typed !== undefined && typedLocal !== undefined && (state.typed!.isLastStage || typed.some(isLocal))
+    if (node.yaml && (isFinal || !listSeeds(node)?.some(isLocal)))
+      writeSeedsOfFile(drafts, node.yaml.file.path, seeds =>
+        isFinal ? typed.map(({ text }) => text) : unique([...seeds, ...added]),
+      )
+  }
 }
 
 /**

@@ -6,7 +6,6 @@ import type { Node } from '../model/node/node.ts'
 import { getRawNodeSetting } from '../model/node/setting.ts'
 import { findPrintedSetting } from '../model/observed/observed-settings.ts'
 import { knownValue } from '../source/fact.ts'
-import { toSimpleClassName } from '../validation/cassandra-yaml/settings/raw-setting.ts'
 import { hasEdits, type PlannedStep } from './plan.ts'
 import type { PlanPrecondition, PlanStep } from './procedure.ts'
 
@@ -20,7 +19,8 @@ function runsWithSetting(node: Node, name: string): boolean {
   const outputs = [node.observed?.tableSettings, node.observed?.logSettings].filter(output => output !== undefined)
   const [running] = outputs.flatMap(output => findPrintedSetting(output, name)?.value.value ?? [])
   const written = knownValue(getRawNodeSetting(node, name))
-  return running !== undefined && written !== undefined && toSimpleClassName(running) === toSimpleClassName(written)
+  // A class may be printed with its package.
+  return running !== undefined && written !== undefined && `.${running}`.endsWith(`.${written}`)
 }
 
 /** Turns the Verify of a skipped restart into a check before the next step. It also proves the stages before it. */
