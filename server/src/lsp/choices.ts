@@ -25,7 +25,7 @@ const identifyPlace = ({ choice }: RawFinding, span: Span): string => `${getOrig
 const identifyValue = (finding: RawFinding, span: Span): string =>
   `${identifyPlace(finding, span)}\n${finding.choice?.values}`
 
-/** Lists the keys of all choices and of their places. A suppression that is deleted later leaves its choice standing. */
+/** Lists the keys of all choices and of their places. Deleting a suppression leaves its choice standing. */
 const listChoices = memoize(({ findings, suppressed }: Snapshot): ReadonlySet<string> => {
   const all = [...findings, ...suppressed.map(({ finding }) => finding)].flatMap(({ occurrences }) => occurrences)
   const keys = all

@@ -45,7 +45,7 @@ export interface EditedValue {
 export const listEditedValues = (pair: BeforeAfter<Node>): readonly EditedValue[] =>
   pair.before === pair.after ? [] : [...listSettings(pair), ...listFlags(pair), ...listMtus(pair)]
 
-/** A new line may stand where another was, as `-XX:+UseZGC` does for `-XX:+UseG1GC`. Removing it is then no way back. */
+/** A new line may replace another, as `-XX:+UseZGC` does for `-XX:+UseG1GC`. Removing it is then no way back. */
 const mayReplaceOther = (committedSpan: Span | undefined, changes: readonly Pick<EditedSpan, 'side'>[]): boolean =>
   !committedSpan && changes.some(({ side }) => side === 'before')
 

@@ -180,7 +180,7 @@ const isInFormerGroup = (rule: string, selector: string): boolean =>
 
 const noFindings: ReadonlySet<RawFinding> = new Set()
 
-/** Lists the finding as it is, as each node that shares it has it, and as the rules of an earlier release reported it. */
+/** Lists the finding as it is, as each node that shares it has it, and as an earlier release reported it. */
 const listForms = memoize((finding: RawFinding): readonly RawFinding[] => {
   const shared = (finding.sharedBy ?? []).map(({ node, span }) => ({
     ...finding,

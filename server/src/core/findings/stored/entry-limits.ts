@@ -21,7 +21,7 @@ export function findLimit({ rule, effect }: Finding): Severity | undefined {
 }
 
 /** 0.13.0 wrote one such pattern for the lone lines of a host, and a numbered second one if some were warnings. */
-const hostPattern = /^drift\/odd-one-out .{0,1000}\*$/
+const isPatternOfHost = (entry: string): boolean => entry.split(' ')[0] === 'drift/odd-one-out' && entry.endsWith('*')
 
 /**
  * Returns the entries that it takes to cover a finding whose id matches `entry`. That is none if the finding is worse
@@ -32,7 +32,7 @@ export function listCoveringEntries(
   { effect }: Finding,
   { ids, upTo }: { readonly ids: ReadonlySet<string>; readonly upTo: EntryLimits },
 ): readonly string[] {
-  const isHostPattern = hostPattern.test(entry)
+  const isHostPattern = isPatternOfHost(entry)
   const limit = upTo.get(entry) ?? (isHostPattern ? 'info' : 'error')
   if (severities.slice(0, getRank(effect) + 1).some(severity => severity === limit)) return [entry]
   return isHostPattern && ids.has(`${entry} 2`) ? [entry, `${entry} 2`] : []

@@ -1,4 +1,4 @@
-/** Combinations of heap sizes and garbage collectors that the startup script or the JVM rejects, or that are too small. */
+/** Combinations of heap sizes and garbage collectors with which a node does not start. */
 
 import { isSince } from '../../catalog/cassandra-version.ts'
 import { computeHeapBytes } from '../../catalog/heap-sizing.ts'

@@ -26,7 +26,7 @@ export function listLostDatacenters(nodes: readonly Node[]): readonly OddLine[] 
   })
 }
 
-/** A section lacks `key` or leaves it empty, and the other hosts' sections with the same value of `knownKey` agree on it. */
+/** A section has no value for `key`, and the other hosts' sections with the same `knownKey` agree on it. */
 export function listLostPeerLines({ interfaces }: Mesh, key: string, knownKey: string): readonly OddLine[] {
   const list = ({ section }: MeshPeer, name: string) =>
     section.settings.filter(setting => setting.key === name && !setting.empty)

@@ -14,7 +14,7 @@ interface FrozenType {
   readonly edits: readonly TextEdit[]
 }
 
-/** Returns undefined for another error, for a key's unknown type, and for a column that the statement does not declare, as in a view. */
+/** Returns undefined for another error, an unknown type, and a column that is declared elsewhere, as in a view. */
 export function freezeType({ kind, name, other, operation }: ReplayError): FrozenType | undefined {
   if (kind === 'key-not-frozen' && other !== undefined) return undefined
   const isInner = kind === 'nested-not-frozen'
