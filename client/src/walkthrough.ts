@@ -21,6 +21,10 @@ export async function openWalkthrough(step?: SampleStep): Promise<void> {
     category: 'foretell.foretell#start',
     step,
   })
+
+  // VS Code ignores a context that was set before it loaded the walkthrough.
+  const isExample = vscode.workspace.workspaceFolders?.some(({ name }) => name.startsWith(formatFolderName('')))
+  await vscode.commands.executeCommand('setContext', 'foretell.ownFiles', !isExample)
 }
 
 const findSample = (): vscode.Uri | undefined =>
@@ -51,9 +55,6 @@ export async function runSampleStep(
 }
 
 export async function resumeWalkthrough(storage: vscode.Memento): Promise<void> {
-  const isExample = vscode.workspace.workspaceFolders?.some(({ name }) => name.startsWith(formatFolderName('')))
-  await vscode.commands.executeCommand('setContext', 'foretell.ownFiles', !isExample)
-
   const step = storage.get<SampleStep>(pendingStepKey)
   if (!step || !findSample()) return
   await storage.update(pendingStepKey, undefined)
