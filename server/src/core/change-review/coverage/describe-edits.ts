@@ -4,6 +4,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { code } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
+import { maskMachineMade } from '../../model/node/machine-made.ts'
 import { allAspects, type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import { isHarmlessValue, isSecretName } from '../../source/redact-secrets.ts'
 import { getOriginPath } from '../../source/rendered-file.ts'
@@ -66,6 +67,6 @@ function describeSubject({ format, path, before, after, isFileRemoved }: FileEdi
     .filter(key => /^[\w ./-]{1,63}$/.test(key))
 
   if (format === 'lines' || keys.length === 0) return 'a line'
-  const subject = code(keys.slice(-3).join(' > '))
+  const subject = code(maskMachineMade(keys.slice(-3).join(' > ')))
   return format === 'yaml' && !(before && after) && path.at(-1)!.key === '' ? `an item of ${subject}` : subject
 }
