@@ -44,8 +44,14 @@ function dropUnusedValues(path, text) {
   return `${kept.join('')}\n`
 }
 
+/** The library returns reports and findings. The comments of the modules below those are for contributors. */
+function dropInnerComments(path, text) {
+  if (!/core[\\/](?:model|syntax|deployments|analysis|validation|catalog|simulation|rules)[\\/]/.test(path)) return text
+  return parseSync(path, text).comments.reduceRight((rest, { start, end }) => rest.slice(0, start) + rest.slice(end), text)
+}
+
 for (const [path, text] of texts) {
   mkdirSync(dirname(join(target, path)), { recursive: true })
-  writeFileSync(join(target, path), path === first ? text : dropUnusedValues(path, text))
+  writeFileSync(join(target, path), path === first ? text : dropInnerComments(path, dropUnusedValues(path, text)))
 }
 console.log(`dist/types: ${wanted.length} files`)
