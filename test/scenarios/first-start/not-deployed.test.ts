@@ -176,14 +176,15 @@ describe('the list of what the files cannot show', () => {
 
   test('names ports, stores, and the clients whose TLS and credentials were not checked', async () => {
     const tls = `client_encryption_options:\n  enabled: true\n  keystore: /srv/node.p12\n  keystore_password: s3cond-Choice\n`
-    const text = await list({
+    const { firstStart } = await report({
       ...spoil([passwords, roles, addSetting(tls), ['wg0.conf', /51820/g, '4500']]),
       'tickets/app.py':
         'from cassandra.cluster import Cluster\nsession = Cluster(["10.44.1.1", "10.44.1.2"]).connect("routes")\n',
     })
+    const text = [...firstStart!.checklist, ...firstStart!.steps].join('\n')
     expect(text).toContain('UDP port 4500')
     expect(text).toContain('/srv/node.p12 exists on every node.')
-    expect(text).toMatch(/Client .* uses TLS.*\nClient .* logs in/)
+    expect(text).toMatch(/Client \S+ uses TLS.*\nCheck that client \S+ logs in/s)
     expect(text).not.toContain('s3cond')
   })
 })

@@ -127,7 +127,7 @@ test('without an error, the page has the lines of the command line, in their ord
   const shown = (await requestPage()).page!.steps.flatMap(({ lines }) =>
     lines.flatMap(({ kind, text }) => (kind === 'text' ? text : [])),
   )
-  expect(shown).toEqual([...checklist, ...steps])
+  expect(shown).toEqual([...checklist, ...steps, expect.stringContaining('to end "has never run"')])
 
   const path = 'graz3/cassandra.yaml'
   expect((await lsp.open(path, `${healthy[path]}num_tokenz: 4\n`)).undeployed).not.toHaveProperty('readiness')

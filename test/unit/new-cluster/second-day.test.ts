@@ -195,7 +195,7 @@ describe('plans', () => {
         (step: { actions: object[] }) => step.actions,
       )
       expect(actions.find(({ retry }) => retry?.includes('streaming'))).toMatchObject({
-        retry: expect.stringContaining('stop the new node as the undo of this step says'),
+        retry: expect.stringContaining('the new node exits, stop it as the undo of this step says'),
         undo: expect.stringMatching(pattern),
       })
     },

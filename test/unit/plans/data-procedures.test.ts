@@ -41,6 +41,7 @@ describe('remove-datacenter', () => {
       'repair -full -pr reports',
       'ALTER shop dc1: 3',
       'ALTER reports dc1: 3',
+      'TRUNCATE system.transferred_ranges;',
       'decommission',
     ])
   })
@@ -50,6 +51,8 @@ describe('remove-datacenter', () => {
     expect(listCommands(plan('remove-datacenter --dc dc2', start)).slice(1)).toEqual([
       'ALTER system_auth dc1: 3, dc2: 1',
       'cms reconfigure dc1:3',
+      'TRUNCATE system.transferred_ranges;',
+      'TRUNCATE system.transferred_ranges_v2;',
       'decommission',
       'decommission --force',
       'ALTER system_auth dc1: 3',
