@@ -98,6 +98,9 @@ export async function composeWorkspace(stage: Stage): Promise<void> {
   await step('the lens of a service simulates its outage', async () => {
     await findLens(stage, 'Simulate outage of node lon1').click()
     await verdict('ok', 'With lon1 down')
+    // The map opens again with the question that it was left with.
+    await stage.whatIf.getByRole('button', { name: 'Reset' }).click()
+    await stage.whatIf.locator('.verdict:not(.pending)', { hasNotText: 'With lon1 down' }).waitFor()
     await editor.runCommand('View: Close All Editors')
   })
   await checkKeyboardSimulation(stage, 'lon2')
