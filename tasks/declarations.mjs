@@ -47,7 +47,10 @@ function dropUnusedValues(path, text) {
 /** The library returns reports and findings. The comments of the modules below those are for contributors. */
 function dropInnerComments(path, text) {
   if (!/core[\\/](?:model|syntax|deployments|analysis|validation|catalog|simulation|rules)[\\/]/.test(path)) return text
-  return parseSync(path, text).comments.reduceRight((rest, { start, end }) => rest.slice(0, start) + rest.slice(end), text)
+  return parseSync(path, text).comments.reduceRight(
+    (rest, { start, end }) => rest.slice(0, start) + rest.slice(end),
+    text,
+  )
 }
 
 for (const [path, text] of texts) {

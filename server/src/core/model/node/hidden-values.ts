@@ -3,7 +3,7 @@
  * that get quoted are often those that cannot be parsed.
  */
 
-import { memoize } from '../../cache/memoize.ts'
+import { memoize, memoizeByKey } from '../../cache/memoize.ts'
 import { sliceText } from '../../source/file-interner.ts'
 import { findLineAt } from '../../source/line-index.ts'
 import { maskSecret } from '../../source/redact-secrets.ts'
@@ -32,8 +32,30 @@ const findPlace = memoize((file: SourceFile): PlacedValue['place'] | undefined =
 
 /** Returns the text of a span, or the text that an edit puts there, with dots for what is hidden. */
 export function maskHiddenValues(span: Span, newText?: string): string {
+  return newText === undefined ? maskWrittenText(span) : maskNewText(span, newText)
+}
+
+/** Cached, because a long line may have thousands of findings. */
+const maskWrittenLine = memoizeByKey((file: SourceFile, start: number): string => {
+  const line = createSpan(file, start, findLineAt(file, start).end)
+  return maskLine(getSpanText(line), sliceText(file, Math.max(0, start - maxKeyDistance), start), line, true)
+})
+
+function maskWrittenText({ file, start, end }: Span): string {
+  let masked = ''
+  while (start + masked.length < end) {
+    const offset = start + masked.length
+    const line = findLineAt(file, offset)
+    const isLineBreak = offset >= line.end
+    masked += isLineBreak
+      ? (file.text[offset] ?? ' ')
+      : maskWrittenLine(file, line.start).slice(offset - line.start, end - line.start) || ' '
+  }
+  return masked
+}
+
+function maskNewText(span: Span, text: string): string {
   const { file } = span
-  const text = newText ?? getSpanText(span)
   const [start, end] = [findLineAt(file, span.start).start, findLineAt(file, span.end).end]
   const head = sliceText(file, start, span.start)
 
@@ -41,7 +63,7 @@ export function maskHiddenValues(span: Span, newText?: string): string {
   let masked = ''
   for (const line of (head + text + sliceText(file, span.end, end)).split(/(?<=\n)/)) {
     if (masked.length >= head.length + text.length) break
-    masked += maskLine(line, above, createSpan(file, start + masked.length, span.end), newText === undefined)
+    masked += maskLine(line, above, createSpan(file, start + masked.length, span.end), false)
     above = (above + line).slice(-maxKeyDistance)
   }
   return masked.slice(head.length, head.length + text.length)
@@ -66,7 +88,7 @@ function maskLine(line: string, above: string, { file, start: offset }: Span, is
   }
 
   // Outside the values that are allowed, nothing is known about a word.
-  let masked = place ? maskMachineMade(line) : line
+  const masked = (place ? maskMachineMade(line) : line).split('')
   let hiddenUpTo = 0
   for (const value of [...listKeyedValues(line, above, place), ...listJavaOptions(line, file)]) {
     const { start, text } = value
@@ -76,9 +98,10 @@ function maskLine(line: string, above: string, { file, start: offset }: Span, is
     // What looks like a key or an option inside a hidden value is a part of it.
     const isShown = mayShow({ ...value, span, isQuoted: true })
     if (!isShown) hiddenUpTo = start + text.length
-    masked = masked.slice(0, start) + (isShown ? text : maskValue(text)) + masked.slice(start + text.length)
+    const printed = isShown ? text : maskValue(text)
+    for (let index = 0; index < text.length; index++) masked[start + index] = printed[index]!
   }
-  return masked
+  return masked.join('')
 }
 
 /** A hook keeps the file of its key, and a template its variables. */
@@ -120,9 +143,10 @@ function listSettingValues(line: string, value: string, isKey: boolean, sections
   const [{ length: start }, indent = '', name] = linePattern.exec(line)!
   const toValue = (keys: readonly string[], text: string, start: number) =>
     ({ place: 'setting', key: [...sections, ...keys].join('.'), text, start }) as const
+  const parametersStart = line.indexOf('parameters')
   if (/^\[? ?\{(?!\{)/.test(value))
     return Array.from(value.matchAll(flowKeyPattern), ({ 0: pair, 1: key, index }) => {
-      const parents = line.slice(0, start + index).includes('parameters') ? ['parameters'] : []
+      const parents = parametersStart >= 0 && parametersStart < start + index ? ['parameters'] : []
       const [inner] = /^(?:"[^"]*"?|'[^']*'?|[^,{}[\]]*)/.exec(value.slice(index + pair.length))!
       return toValue([...parents, key!], inner, start + index + pair.length)
     })
