@@ -1,8 +1,9 @@
 /** Tests which version the nodes of several clusters have, and that an upgrade changes that of one cluster. */
-import { parseCassandraVersion } from '../../../server/src/core/catalog/cassandra-version.ts'
-import type { WorkspaceOptions } from '../../../server/src/core/workspace/workspace-options.ts'
+
 import { describe, expect, test } from 'vitest'
+import { parseCassandraVersion } from '../../../server/src/core/catalog/cassandra-version.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
+import type { WorkspaceOptions } from '../../../server/src/core/workspace/workspace-options.ts'
 import { createTempFolder } from '../../unit/entry/temp-folder.ts'
 import { writeCluster } from './small-estate.ts'
 

@@ -99,7 +99,9 @@ test('at RF 1, an operator neither cleans up by itself nor scales down without a
     /add the annotation \S+no-cleanup.* Edit .*Apply the edited.*FatClient.*passed its Verify.*"cleanup".*Remove the annotation/s,
   )
   const node = state.cluster.nodes.at(-1)!.name
-  expect(planText(state, 'decommission', `--node ${node}`)).toMatch(/Take a backup.*TRUNCATE.* Edit .*Apply the edited/s)
+  expect(planText(state, 'decommission', `--node ${node}`)).toMatch(
+    /Take a backup.*TRUNCATE.* Edit .*Apply the edited/s,
+  )
 })
 
 test.each([

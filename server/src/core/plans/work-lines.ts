@@ -59,7 +59,9 @@ export function buildWorkLines(
   const lastRemoval = actions.findLastIndex(({ data }) => data?.kind === 'decommission' || data?.kind === 'remove-node')
   // A node must leave the ring before its files, service or pod are removed. Only an operator does that by itself.
   if (lastRemoval < 0 || edits.length === 0 || (after && isManagedByOperator(after.cluster)))
-    return actionLines.toSpliced(actions.findLastIndex(({ precedesEdits }) => precedesEdits) + 1, 0, [...editLines]).flat()
+    return actionLines
+      .toSpliced(actions.findLastIndex(({ precedesEdits }) => precedesEdits) + 1, 0, [...editLines])
+      .flat()
   const reload = actions.findIndex(({ purpose }, i) => i > lastRemoval && purpose === 'reload-tunnels')
   const label = edits[0]!.isDeployment ? 'Deploy' : 'Edit'
   const position = reload < 0 ? actions.length : reload

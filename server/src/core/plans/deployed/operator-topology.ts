@@ -51,7 +51,11 @@ export function adaptTopologyStep(step: PlannedStep, before: Cluster, surface: S
       ...(removed[0] && mayHaveSingleReplicas(before) ? [backupPrecondition] : []),
     ],
     pendingEdits: replaced[0] ? [] : step.pendingEdits,
-    actions: [...earlier.map(action => ({ ...action, precedesEdits: action.purpose === 'forget-ranges' })), ...content.actions, ...later],
+    actions: [
+      ...earlier.map(action => ({ ...action, precedesEdits: action.purpose === 'forget-ranges' })),
+      ...content.actions,
+      ...later,
+    ],
     outOfOrder: content.outOfOrder,
     hasCaution: content.hasCaution ?? false,
   }

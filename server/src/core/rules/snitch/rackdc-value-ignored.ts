@@ -1,8 +1,8 @@
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
-import { maskMachineMade } from '../../model/node/machine-made.ts'
 import { locationSourceBySnitch } from '../../model/node/location.ts'
+import { maskMachineMade } from '../../model/node/machine-made.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 
