@@ -1,7 +1,7 @@
 /** Groups the lines of a plan's step into checklist items. This file does not use the DOM. */
 
 import { computeChecksum } from '../../server/src/core/strings/checksum.ts'
-import type { PlanView, StepView } from '../../server/src/lsp/plan-requests.ts'
+import type { PlanView, StepView } from '../../server/src/lsp/protocol/plan-requests.ts'
 
 type PlanLine = StepView['lines'][number]
 

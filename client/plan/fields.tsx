@@ -3,7 +3,7 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { pluralize } from '../../server/src/core/format/text-format.ts'
-import type { PlanField, PlanView } from '../../server/src/lsp/plan-requests.ts'
+import type { PlanField, PlanView } from '../../server/src/lsp/protocol/plan-requests.ts'
 import { Prose } from '../panel/parts/basics.tsx'
 import type { FieldRefusal, ShownPlan } from './messages.ts'
 

@@ -2,7 +2,7 @@
 
 import { unique } from '../../server/src/core/collections/lists.ts'
 import { formatList } from '../../server/src/core/format/text-format.ts'
-import type { PlanView, StartTopic, WatchedValue } from '../../server/src/lsp/plan-requests.ts'
+import type { PlanView, StartTopic, WatchedValue } from '../../server/src/lsp/protocol/plan-requests.ts'
 
 /** The last tick of each topic, with the values of that moment. */
 export type TickedValues = {

@@ -1,6 +1,6 @@
 /** Messages between the extension and the page that shows a plan. The extension keeps the plan and its ticks. */
 
-import type { PlanField, PlanView } from '../../server/src/lsp/plan-requests.ts'
+import type { PlanField, PlanView } from '../../server/src/lsp/protocol/plan-requests.ts'
 
 /** Steps are numbered from 1. */
 export type MessageFromPlanPage =

@@ -2,7 +2,7 @@
 
 import { type JSX, render } from 'preact'
 import { pluralize } from '../../server/src/core/format/text-format.ts'
-import type { PlanView } from '../../server/src/lsp/plan-requests.ts'
+import type { PlanView } from '../../server/src/lsp/protocol/plan-requests.ts'
 import { Prose } from '../panel/parts/basics.tsx'
 import { findOpenStep, listTasks } from './checklist.ts'
 import { Fields } from './fields.tsx'

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { StepView } from '../../server/src/lsp/plan-requests.ts'
+import type { StepView } from '../../server/src/lsp/protocol/plan-requests.ts'
 import { Prose } from '../panel/parts/basics.tsx'
 import { buildChecklist, type ChecklistItem } from './checklist.ts'
 import type { MessageFromPlanPage } from './messages.ts'

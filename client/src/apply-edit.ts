@@ -11,8 +11,8 @@ import {
   TextDocumentEdit,
   type WorkspaceEdit,
 } from 'vscode-languageclient'
-import type { applyEditCommand } from '../../server/src/lsp/client-fallbacks.ts'
-import type { ComputedEdit } from '../../server/src/lsp/compute-edit.ts'
+import type { ComputedEdit } from '../../server/src/lsp/edits/compute-edit.ts'
+import type { applyEditCommand } from '../../server/src/lsp/protocol/client-fallbacks.ts'
 
 const command: typeof applyEditCommand = 'foretell.applyEdit'
 

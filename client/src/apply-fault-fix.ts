@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import type { ComputedEdit } from '../../server/src/lsp/compute-edit.ts'
+import type { ComputedEdit } from '../../server/src/lsp/edits/compute-edit.ts'
 import { applyEdit } from './apply-edit.ts'
 
 export async function applyFaultFix(

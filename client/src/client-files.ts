@@ -7,8 +7,8 @@ import type { BaseLanguageClient } from 'vscode-languageclient'
 import { detectEncoding } from '../../server/src/core/source/file-encoding.ts'
 import { describeLimit, inputLimits } from '../../server/src/core/source/limits.ts'
 import { shouldReadFile } from '../../server/src/core/syntax/workspace-evidence.ts'
-import type { ListFilesParams, ReadFileParams } from '../../server/src/lsp/custom-requests.ts'
 import type { FileText } from '../../server/src/lsp/host.ts'
+import type { ListFilesParams, ReadFileParams } from '../../server/src/lsp/protocol/custom-requests.ts'
 import { listFilesMethod, readFileMethod } from './server-requests.ts'
 
 export function registerFileRequestHandlers(client: BaseLanguageClient): vscode.Disposable {

@@ -4,7 +4,7 @@
  */
 import type * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import type { DirtyStateParams, dirtyStateNotification } from '../../server/src/lsp/custom-requests.ts'
+import type { DirtyStateParams, dirtyStateNotification } from '../../server/src/lsp/protocol/custom-requests.ts'
 
 const method: typeof dirtyStateNotification = 'foretell/dirtyState'
 

@@ -7,7 +7,7 @@
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient'
-import { documentNamesGlob } from '../../server/src/lsp/file-globs.ts'
+import { documentNamesGlob } from '../../server/src/lsp/protocol/file-globs.ts'
 import { previewMiddleware } from './apply-edit.ts'
 import { registerFileRequestHandlers } from './client-files.ts'
 import { createClusterTree } from './cluster-tree.ts'

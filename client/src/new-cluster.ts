@@ -9,7 +9,7 @@ import {
 } from '../../server/src/core/catalog/versions/version-series.ts'
 import { keyRefusal, looksLikeKey } from '../../server/src/core/strings/key-like.ts'
 import { splitPairList } from '../../server/src/core/strings/split-list.ts'
-import type { NewClusterParams, NewClusterResponse } from '../../server/src/lsp/new-cluster-requests.ts'
+import type { NewClusterParams, NewClusterResponse } from '../../server/src/lsp/protocol/new-cluster-requests.ts'
 import { askServer } from './server-requests.ts'
 import type { UndeployedAnswer } from './undeployed-answer.ts'
 import { markDone } from './walkthrough.ts'

@@ -5,7 +5,7 @@
 
 import type { FilledValues } from '../../server/src/core/format/fill-values.ts'
 import { editPlanName } from '../../server/src/core/format/plan-link.ts'
-import type { PlanParams, PlanView } from '../../server/src/lsp/plan-requests.ts'
+import type { PlanParams, PlanView } from '../../server/src/lsp/protocol/plan-requests.ts'
 import { findOpenStep } from '../plan/checklist.ts'
 import type { TickedValues } from '../plan/first-start.ts'
 

@@ -1,7 +1,7 @@
 /** One tab of a plan. It follows the files, writes the values of its fields, and previews the edits of its steps. */
 
 import * as vscode from 'vscode'
-import type { PlanField, PlanParams } from '../../server/src/lsp/plan-requests.ts'
+import type { PlanField, PlanParams } from '../../server/src/lsp/protocol/plan-requests.ts'
 import { findTask, listTasks } from '../plan/checklist.ts'
 import { describeLateEdits } from '../plan/first-start.ts'
 import type { FieldRefusal, MessageFromPlanPage, MessageToPlanPage, ShownPlan } from '../plan/messages.ts'

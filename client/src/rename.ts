@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, WorkspaceEdit } from 'vscode-languageclient'
-import type { ConfirmedRenameParams } from '../../server/src/lsp/rename-handlers.ts'
+import type { ConfirmedRenameParams } from '../../server/src/lsp/features/rename-handlers.ts'
 
 export async function renameWithConfirmation(
   client: BaseLanguageClient,

@@ -3,11 +3,11 @@
 import type { CancellationToken } from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
-import type * as requests from '../../server/src/lsp/custom-requests.ts'
-import type * as mending from '../../server/src/lsp/mend-requests.ts'
-import type * as sketches from '../../server/src/lsp/new-cluster-requests.ts'
-import type * as plans from '../../server/src/lsp/plan-requests.ts'
-import type { WhatIfEditorResponse } from '../../server/src/lsp/what-if-handler.ts'
+import type { WhatIfEditorResponse } from '../../server/src/lsp/commands/what-if-handler.ts'
+import type * as requests from '../../server/src/lsp/protocol/custom-requests.ts'
+import type * as mending from '../../server/src/lsp/protocol/mend-requests.ts'
+import type * as sketches from '../../server/src/lsp/protocol/new-cluster-requests.ts'
+import type * as plans from '../../server/src/lsp/protocol/plan-requests.ts'
 
 export type {
   ChangeGroupItem,
@@ -19,8 +19,8 @@ export type {
   MigrateResponse,
   SimulateParams,
   WorkspaceStatus,
-} from '../../server/src/lsp/custom-requests.ts'
-export type { PlanParams, PlanQuestion, PlanResponse } from '../../server/src/lsp/plan-requests.ts'
+} from '../../server/src/lsp/protocol/custom-requests.ts'
+export type { PlanParams, PlanQuestion, PlanResponse } from '../../server/src/lsp/protocol/plan-requests.ts'
 
 export const listFilesMethod: typeof requests.listFilesRequest = 'foretell/listFiles'
 export const readFileMethod: typeof requests.readFileRequest = 'foretell/readFile'

@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode'
-import type { Readiness, StatementResponse, UndeployedStatus } from '../../server/src/lsp/mend-requests.ts'
+import type { Readiness, StatementResponse, UndeployedStatus } from '../../server/src/lsp/protocol/mend-requests.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
 import { askServer } from './server-requests.ts'
 

@@ -14,7 +14,7 @@ import {
   selectEvidenceCandidates,
   shouldReadFile,
 } from '../../server/src/core/syntax/workspace-evidence.ts'
-import { allFilesGlob, documentNamesGlob } from '../../server/src/lsp/file-globs.ts'
+import { allFilesGlob, documentNamesGlob } from '../../server/src/lsp/protocol/file-globs.ts'
 
 const excludedFolders = ['.git', 'node_modules', '.venv', 'venv', 'site-packages', 'vendor']
 const excludeGlob = `**/{${excludedFolders.join(',')}}/**`

@@ -2,7 +2,7 @@
  * The requests behind the rows of the failure picker, each for the first time in a server that has checked its
  * workspace. The picker pauses 200 ms before it asks about a text, which is not included.
  */
-import type { FailureTargetItem, SimulateResponse } from '../../server/src/lsp/custom-requests.ts'
+import type { FailureTargetItem, SimulateResponse } from '../../server/src/lsp/protocol/custom-requests.ts'
 import { loadBenchTools, median } from './measure.ts'
 
 const { openChecked, rounds, workspaceOf } = await loadBenchTools()

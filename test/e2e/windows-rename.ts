@@ -6,7 +6,7 @@ import { spawn } from 'node:child_process'
 import { readFileSync, renameSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { createProtocolConnection, type PublishDiagnosticsParams } from 'vscode-languageserver/node'
-import { statusNotification } from '../../server/src/lsp/custom-requests.ts'
+import { statusNotification } from '../../server/src/lsp/protocol/custom-requests.ts'
 
 const toUri = (path: string): string => pathToFileURL(path).href.replace('/C:', '/c%3A')
 

@@ -7,7 +7,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { CodeLens } from 'vscode-languageserver'
 import type { WhatIfResponse } from '../../server/src/core/reports/what-if/ask-what-if.ts'
-import type { FailureTargetItem } from '../../server/src/lsp/custom-requests.ts'
+import type { FailureTargetItem } from '../../server/src/lsp/protocol/custom-requests.ts'
 import {
   formatProductionStatus,
   ordersFiles,

@@ -7,10 +7,15 @@ import { describeLimit, type InputLimit, inputLimits } from '../core/source/limi
 import { fileNotFoundError } from '../core/source/source-file.ts'
 import { isContentCandidate, isLikelyConfigPath, isSchemaCandidate, shouldReadFile } from '../core/syntax/file-kind.ts'
 import { hasInventoryPath } from '../core/syntax/inventory-detection.ts'
-import { type ListFilesParams, listFilesRequest, type ReadFileParams, readFileRequest } from '../lsp/custom-requests.ts'
-import { allFilesGlob, excludedFoldersGlob } from '../lsp/file-globs.ts'
 import type { FileText, LanguageServerHost } from '../lsp/host.ts'
-import { canonicalizeUri } from '../lsp/uri-paths.ts'
+import {
+  type ListFilesParams,
+  listFilesRequest,
+  type ReadFileParams,
+  readFileRequest,
+} from '../lsp/protocol/custom-requests.ts'
+import { allFilesGlob, excludedFoldersGlob } from '../lsp/protocol/file-globs.ts'
+import { canonicalizeUri } from '../lsp/protocol/uri-paths.ts'
 
 export function createClientFileAccess(
   connection: Connection,

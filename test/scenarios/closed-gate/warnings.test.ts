@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
-import { buildClusterTree } from '../../../server/src/lsp/cluster-tree-handler.ts'
+import { buildClusterTree } from '../../../server/src/lsp/commands/cluster-tree-handler.ts'
 import { ask } from '../../support/ask-panel.ts'
 import { findKeyspaceLens } from '../../support/keyspace-lens.ts'
 import { configure, healthy, open, patch, run, snapshotOf, tlsOnOne, withDriver } from './workspaces.ts'

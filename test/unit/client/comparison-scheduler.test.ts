@@ -1,8 +1,8 @@
 /** Tests when the extension compares with HEAD by itself, and that the user's choice overrides it. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { createComparisonScheduler } from '../../../client/src/comparison-scheduler.ts'
-import { emptyCompareResponse } from '../../../server/src/lsp/compare-handler.ts'
-import type { CompareParams } from '../../../server/src/lsp/custom-requests.ts'
+import { emptyCompareResponse } from '../../../server/src/lsp/commands/compare-handler.ts'
+import type { CompareParams } from '../../../server/src/lsp/protocol/custom-requests.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())

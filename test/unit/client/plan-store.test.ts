@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { listTasks } from '../../../client/plan/checklist.ts'
 import { createPlanStore, type PlanContent, type StoredPlan } from '../../../client/src/plan-store.ts'
-import type { PlanParams, StepView } from '../../../server/src/lsp/plan-requests.ts'
+import type { PlanParams, StepView } from '../../../server/src/lsp/protocol/plan-requests.ts'
 
 const day = 24 * 60 * 60_000
 

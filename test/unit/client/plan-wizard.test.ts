@@ -11,7 +11,7 @@ import {
   type WizardPrompt,
 } from '../../../client/src/plan-wizard.ts'
 import { allProcedures } from '../../../server/src/core/plans/all-procedures.ts'
-import { type PlanParams, type PlanResponse, planRequest } from '../../../server/src/lsp/plan-requests.ts'
+import { type PlanParams, type PlanResponse, planRequest } from '../../../server/src/lsp/protocol/plan-requests.ts'
 import { type LspSession, startLspSession } from '../lsp/lsp-session.ts'
 import { createTwoDcFiles } from '../lsp/two-datacenters.ts'
 

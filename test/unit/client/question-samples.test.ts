@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { groupBy } from '../../../server/src/core/collections/group-by.ts'
-import type { FailureTargetItem } from '../../../server/src/lsp/custom-requests.ts'
+import type { FailureTargetItem } from '../../../server/src/lsp/protocol/custom-requests.ts'
 import { readFolder } from '../../support/read-corpus.ts'
 import { sampleNames } from '../../support/sample-names.ts'
 import { share } from '../../support/test-size.ts'

@@ -6,7 +6,7 @@ import {
   isEvidenceWhenOpened,
   selectEvidenceCandidates,
 } from '../../../server/src/core/syntax/workspace-evidence.ts'
-import { computeWorkspaceStatus } from '../../../server/src/lsp/simulate-handler.ts'
+import { computeWorkspaceStatus } from '../../../server/src/lsp/commands/simulate-handler.ts'
 import { load } from '../../support/ask-panel.ts'
 import { readFolder } from '../../support/read-corpus.ts'
 import { sampleNames } from '../../support/sample-names.ts'

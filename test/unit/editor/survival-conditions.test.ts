@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { createKeyspaceLenses } from '../../../server/src/core/editor/keyspace-lenses.ts'
-import { buildClusterTree } from '../../../server/src/lsp/cluster-tree-handler.ts'
+import { buildClusterTree } from '../../../server/src/lsp/commands/cluster-tree-handler.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 

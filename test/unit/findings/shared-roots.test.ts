@@ -6,7 +6,7 @@ import { isErrorOrWarning } from '../../../server/src/core/findings/finding.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
-import { listProblems } from '../../../server/src/lsp/diagnostics.ts'
+import { listProblems } from '../../../server/src/lsp/diagnostics/diagnostics.ts'
 import { buildTracedSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 

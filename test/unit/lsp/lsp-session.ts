@@ -21,14 +21,14 @@ import {
 } from 'vscode-languageserver/node'
 import { fileNotFoundError } from '../../../server/src/core/source/source-file.ts'
 import { shouldReadFile } from '../../../server/src/core/syntax/file-kind.ts'
+import type { LanguageServerHost } from '../../../server/src/lsp/host.ts'
+import { longPass } from '../../../server/src/lsp/passes/first-pass.ts'
 import {
   listFilesRequest,
   readFileRequest,
   statusNotification,
   type WorkspaceStatus,
-} from '../../../server/src/lsp/custom-requests.ts'
-import { longPass } from '../../../server/src/lsp/first-pass.ts'
-import type { LanguageServerHost } from '../../../server/src/lsp/host.ts'
+} from '../../../server/src/lsp/protocol/custom-requests.ts'
 import { serveLsp } from '../../../server/src/lsp/serve.ts'
 
 export interface LspSession {

@@ -10,7 +10,7 @@ import { buildFailureReport } from '../../../server/src/core/reports/failure-rep
 import { listFailureTargets } from '../../../server/src/core/reports/failure-target-list.ts'
 import { buildResilienceReport } from '../../../server/src/core/reports/resilience-report.ts'
 import { computeSingleFailureTolerance } from '../../../server/src/core/simulation/tolerance/keyspace-survival.ts'
-import { handleSimulate } from '../../../server/src/lsp/simulate-handler.ts'
+import { handleSimulate } from '../../../server/src/lsp/commands/simulate-handler.ts'
 import { buildSnapshot, getFindings } from '../../support/check.ts'
 import { exampleMesh, exampleKeys as keys } from '../../support/example-mesh.ts'
 import { parseFixture } from '../../support/fixture.ts'

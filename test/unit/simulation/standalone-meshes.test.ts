@@ -9,7 +9,7 @@ import { selectMeshes } from '../../../server/src/core/reports/mesh/select-meshe
 import { buildNodesReport } from '../../../server/src/core/reports/nodes-report.ts'
 import { precomputeSimulations } from '../../../server/src/core/reports/precomputed-simulations.ts'
 import { buildResilienceReport } from '../../../server/src/core/reports/resilience-report.ts'
-import { buildClusterTree } from '../../../server/src/lsp/cluster-tree-handler.ts'
+import { buildClusterTree } from '../../../server/src/lsp/commands/cluster-tree-handler.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { exampleInterface, examplePeer, type LineOverrides, setKeyHook } from '../../support/example-mesh.ts'
 import { parseFixture } from '../../support/fixture.ts'

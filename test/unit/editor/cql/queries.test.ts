@@ -4,7 +4,7 @@ import { getCompletions } from '../../../../server/src/core/editor/completion.ts
 import { findDefinition, findReferences } from '../../../../server/src/core/editor/definition.ts'
 import { getHover } from '../../../../server/src/core/editor/hover.ts'
 import { getSpanText, type Span } from '../../../../server/src/core/source/span.ts'
-import { toCommandUri } from '../../../../server/src/lsp/to-lsp.ts'
+import { toCommandUri } from '../../../../server/src/lsp/protocol/to-lsp.ts'
 import { buildSnapshot } from '../../../support/check.ts'
 import { parseFixture } from '../../../support/fixture.ts'
 
