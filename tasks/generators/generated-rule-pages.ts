@@ -1,5 +1,5 @@
 /** Generates docs/rules: one page for each group of rules, and an index. */
-import { printPrettyReport } from '../../server/src/cli/print-pretty.ts'
+import { printPrettyReport } from '../../server/src/cli/terminal/print-pretty.ts'
 import { addToGroup } from '../../server/src/core/collections/group-by.ts'
 import { getRuleDocsPath, getRuleGroup, rulePagesFolder } from '../../server/src/core/help/documentation-url.ts'
 import { escapeOutsideCode } from '../../server/src/core/help/page-blocks.ts'

@@ -20,13 +20,13 @@ test('leaves every module some of its tests', () => {
 
 test('names the files that take a large share of a whole run, apart from the essential ones', () => {
   const ordinary = Array.from({ length: 200 }, (_, index) => [`unit/cli/fast-${index}`, 100] as const)
-  const slow = [['unit/cli/report', 2500] as const, ['properties/rules', 9000] as const]
+  const slow = [['unit/cli/commands/report', 2500] as const, ['properties/rules', 9000] as const]
 
   expect(
     describeSlowFiles(new Map([...ordinary, ...slow]))
       ?.split('\n')
       .slice(1),
-  ).toEqual(['  unit/cli/report (2.5 s)'])
+  ).toEqual(['  unit/cli/commands/report (2.5 s)'])
   expect(describeSlowFiles(new Map(ordinary))).toBeUndefined()
   expect(describeSlowFiles(new Map(slow))).toBeUndefined()
 })

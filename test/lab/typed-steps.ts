@@ -5,7 +5,7 @@
 
 import { execFileSync } from 'node:child_process'
 import { parse } from 'yaml'
-import type { PlanReport } from '../../server/src/cli/print-json.ts'
+import type { PlanReport } from '../../server/src/cli/formats/print-json.ts'
 import type { PlanStepAction } from '../../server/src/core/plans/procedure.ts'
 import { notUnderstood, parseAction, splitNames } from './plan-actions.ts'
 import { waitForRing } from './plan-cluster.ts'

@@ -2,7 +2,7 @@
  * Entry point of the installed `foretell`, which is `cli.cjs` with a code cache. A bundle cannot cache itself, and
  * `cli.cjs` must work alone, because users copy it into their repositories (docs/ci.md).
  */
-import { asksForHelp, isCliCommandName } from '../cli/command-names.ts'
+import { asksForHelp, isCliCommandName } from '../cli/arguments/command-names.ts'
 import { loadBundle } from './code-cache/load-bundle.ts'
 
 const [first = '', ...rest] = process.argv.slice(2)

@@ -1,5 +1,5 @@
 /** Shows the progress line on standard error. */
-import { createProgressLine, type ProgressLine } from '../cli/progress.ts'
+import { createProgressLine, type ProgressLine } from '../cli/terminal/progress.ts'
 import { lazy } from '../core/cache/memoize.ts'
 import { getStderr, getTerminalStream, mayBeTerminal } from './standard-streams.ts'
 

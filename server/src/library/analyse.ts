@@ -5,7 +5,7 @@
  * Every report is what the command line prints with `--format json`.
  */
 
-import { buildCheckReport, type CheckReport, type PlanReport, planToJson } from '../cli/print-json.ts'
+import { buildCheckReport, type CheckReport, type PlanReport, planToJson } from '../cli/formats/print-json.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { lazy } from '../core/cache/memoize.ts'
 import { parseCassandraVersion } from '../core/catalog/cassandra-version.ts'

@@ -1,7 +1,7 @@
 /** Tests that the examples in the manual work, and that its reference pages cover every command and key. */
 import { describe, expect, test } from 'vitest'
-import { cliCommands } from '../../../server/src/cli/command-names.ts'
-import { commandTable } from '../../../server/src/cli/command-table.ts'
+import { cliCommands } from '../../../server/src/cli/arguments/command-names.ts'
+import { commandTable } from '../../../server/src/cli/arguments/command-table.ts'
 import { getForetellSchema } from '../../../server/src/core/help/foretell-schema.ts'
 import { listSourceFiles, readSource } from '../../support/source-files.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'

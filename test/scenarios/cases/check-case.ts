@@ -8,7 +8,7 @@
 import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { loadWorkspace } from '../../../server/src/cli/load-workspace.ts'
+import { loadWorkspace } from '../../../server/src/cli/input/load-workspace.ts'
 import type { Finding } from '../../../server/src/core/findings/finding.ts'
 import { getLineStarts } from '../../../server/src/core/source/line-index.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'

@@ -1,6 +1,6 @@
 /** Tests that a secret next to a finding is not quoted, even if nothing in its own line identifies it. */
 import { expect, test } from 'vitest'
-import { printFixesAsUnifiedDiff } from '../../../server/src/cli/print-diff.ts'
+import { printFixesAsUnifiedDiff } from '../../../server/src/cli/formats/print-diff.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'
 
 const secret = 'Tr0ubador9'

@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import type { CodeAction } from 'vscode-languageserver'
-import { commandTable } from '../../../server/src/cli/command-table.ts'
+import { commandTable } from '../../../server/src/cli/arguments/command-table.ts'
 import { allRules } from '../../../server/src/core/rules/all-rules.ts'
 import { healthyCluster, parseFixture } from '../../support/fixture.ts'
 import { share } from '../../support/test-size.ts'

@@ -44,9 +44,9 @@ test('the problem matcher recognizes the start, end and error lines of the watch
     expect(line).toMatch(new RegExp(expression))
     expect(buildScript).toContain(`console.log('${line}')`)
   }
-  const error = 'server/src/cli/usage.ts:137:7: error: Expected identifier but found "="'
+  const error = 'server/src/cli/arguments/usage.ts:137:7: error: Expected identifier but found "="'
   expect(new RegExp(pattern.regexp).exec(error)?.slice(1)).toEqual([
-    'server/src/cli/usage.ts',
+    'server/src/cli/arguments/usage.ts',
     '137',
     '7',
     'error',

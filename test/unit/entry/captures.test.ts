@@ -2,8 +2,8 @@
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { createRunningNodes, formatDescribeCluster, formatStatus } from '../../support/saved-outputs.ts'
+import { declareNode, type Files, healthy, oneDown, save } from '../cli/commands/running-cluster-files.ts'
 import { runCommand } from '../cli/run-command.ts'
-import { declareNode, type Files, healthy, oneDown, save } from '../cli/running-cluster-files.ts'
 import { createTempFolder } from './temp-folder.ts'
 
 const capture = save(healthy)['cluster.txt']

@@ -1,8 +1,8 @@
 /** Tests how a plan shows its edits, commands and summary in the terminal, in Markdown and in JSON. */
 
 import { expect, test } from 'vitest'
-import { printPlan } from '../../../server/src/cli/print-plan.ts'
-import { createTerminalLayout } from '../../../server/src/cli/terminal-text.ts'
+import { printPlan } from '../../../server/src/cli/terminal/print-plan.ts'
+import { createTerminalLayout } from '../../../server/src/cli/terminal/terminal-text.ts'
 import { formatEditChange } from '../../../server/src/core/plans/edit-description.ts'
 import { listLineChanges } from '../../../server/src/core/plans/line-changes.ts'
 import { renderPlanMarkdown } from '../../../server/src/core/plans/plan-markdown.ts'

@@ -1,6 +1,6 @@
 /** Test helpers that print a plan as the terminal shows it with --verbose. */
-import { printPlan } from '../../../server/src/cli/print-plan.ts'
-import { createTerminalLayout } from '../../../server/src/cli/terminal-text.ts'
+import { printPlan } from '../../../server/src/cli/terminal/print-plan.ts'
+import { createTerminalLayout } from '../../../server/src/cli/terminal/terminal-text.ts'
 import { ok, type Result } from '../../../server/src/core/control-flow/result.ts'
 import { buildPlanPage } from '../../../server/src/core/plans/plan-page.ts'
 import { parsePlanRequest } from '../../../server/src/core/plans/plan-request.ts'

@@ -1,6 +1,6 @@
 /** Tests that a file that a deployment file names reaches the readers, whatever its name and content. */
 import { expect, test } from 'vitest'
-import { loadWorkspace } from '../../../server/src/cli/load-workspace.ts'
+import { loadWorkspace } from '../../../server/src/cli/input/load-workspace.ts'
 import { listNamedPaths } from '../../../server/src/core/syntax/named-files.ts'
 import { createNodeJsCliHost } from '../../../server/src/entry/node-host.ts'
 import { silentIo } from '../../scenarios/cases/run-cli.ts'

@@ -1,6 +1,6 @@
 /** Test helpers that edit the files of `foretell new` as a person would, and read the plan of the edit. */
 import { expect } from 'vitest'
-import type { PlanReport } from '../../../../server/src/cli/print-json.ts'
+import type { PlanReport } from '../../../../server/src/cli/formats/print-json.ts'
 import { createKey, type FileEditor } from '../../../support/file-editor.ts'
 import type { MemoryRepository } from '../../cli/memory-repository.ts'
 

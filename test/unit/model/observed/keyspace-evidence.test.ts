@@ -7,7 +7,7 @@ import {
 import { getRunningCluster } from '../../../../server/src/core/model/observed/running-cluster.ts'
 import { createWorkspace } from '../../../../server/src/core/workspace/workspace.ts'
 import { formatDescribeCluster, formatRing, formatStatus } from '../../../support/saved-outputs.ts'
-import { type Files, healthy, save, schema, withOwnership } from '../../cli/running-cluster-files.ts'
+import { type Files, healthy, save, schema, withOwnership } from '../../cli/commands/running-cluster-files.ts'
 
 const describeSchema = (factors: Readonly<Record<string, number>>) =>
   Object.entries(factors)
