@@ -9,7 +9,7 @@ import { listSourceFiles, readSource } from '../../test/support/source-files.ts'
 const proofs = 'test/codebase/regular-expressions.test.ts'
 
 /** Plans write the files of some samples, so they come first. The README quotes the samples, so it comes last. */
-const [plans, readme] = ['test/unit/plans/plan-samples.test.ts', 'test/codebase/docs/readme.test.ts']
+const [plans, readme] = ['test/unit/plans/procedures/plan-samples.test.ts', 'test/codebase/docs/readme.test.ts']
 
 const listTestsWith = (text: string): readonly string[] =>
   listSourceFiles('test', /\.test\.ts$/).filter(path => readSource(path).includes(text))

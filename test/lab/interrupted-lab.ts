@@ -4,7 +4,7 @@
  */
 
 import type { PlanStepAction } from '../../server/src/core/plans/procedure.ts'
-import { listOwnUndo } from '../../server/src/core/plans/step-actions.ts'
+import { listOwnUndo } from '../../server/src/core/plans/safety/step-actions.ts'
 import { killNode, stopNode, waitUntil } from './cassandra-node.ts'
 import {
   addBallast,

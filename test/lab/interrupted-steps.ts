@@ -1,6 +1,6 @@
 /** Reads from the printed plans what the lab of interrupted streams does. Throws if a text no longer says it. */
 
-import { describeUndo } from '../../server/src/core/plans/action-wording.ts'
+import { describeUndo } from '../../server/src/core/plans/output/action-wording.ts'
 import type { PlanStepAction } from '../../server/src/core/plans/procedure.ts'
 import { requirePlan } from '../unit/plans/plan-fixtures.ts'
 import { createInterruptedWorkspace } from './interrupted-cluster.ts'

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import type { PlanStepAction } from '../../server/src/core/plans/procedure.ts'
-import { listUndoActions } from '../../server/src/core/plans/step-actions.ts'
+import { listUndoActions } from '../../server/src/core/plans/safety/step-actions.ts'
 import { requirePlan } from '../unit/plans/plan-fixtures.ts'
 import { readPrintedSteps } from './interrupted-steps.ts'
 import { parseAction } from './plan-actions.ts'

@@ -1,7 +1,7 @@
 /** Carries out a generated plan on real nodes, with writes and reads after every step and restart. */
 
 import type { Plan, PlannedStep } from '../../server/src/core/plans/plan.ts'
-import { listUndoActions } from '../../server/src/core/plans/step-actions.ts'
+import { listUndoActions } from '../../server/src/core/plans/safety/step-actions.ts'
 import { requirePlan } from '../unit/plans/plan-fixtures.ts'
 import { parseAction } from './plan-actions.ts'
 import { assertClientsSucceed, deployFiles, type PlanCluster, waitForRing } from './plan-cluster.ts'

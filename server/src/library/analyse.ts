@@ -16,7 +16,7 @@ import { describeFirstStart } from '../core/new-cluster/first-start.ts'
 import { sketchCluster, sketchScenario } from '../core/new-cluster/sketch.ts'
 import { findNamedRequest, generateNamedPlan } from '../core/plans/named-plan.ts'
 import { describePlanError } from '../core/plans/plan-error.ts'
-import type { PlanOptions } from '../core/plans/plan-request.ts'
+import type { PlanOptions } from '../core/plans/requests/plan-request.ts'
 import { explainText } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import {

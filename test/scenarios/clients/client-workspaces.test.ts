@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
 import { formatMessage } from '../../../server/src/core/findings/finding.ts'
-import { getClientResilienceRows } from '../../../server/src/core/plans/step-tolerance.ts'
+import { getClientResilienceRows } from '../../../server/src/core/plans/safety/step-tolerance.ts'
 import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
 import { buildNodesReport } from '../../../server/src/core/reports/nodes-report.ts'
 import { buildResilienceReport } from '../../../server/src/core/reports/resilience-report.ts'

@@ -1,7 +1,7 @@
 /** Whether the data fits after a decommission, a removal, new nodes or a higher RF, in plans and in a diff. */
 
 import { describe, expect, test } from 'vitest'
-import { buildPlanReport } from '../../../server/src/core/plans/plan-report.ts'
+import { buildPlanReport } from '../../../server/src/core/plans/output/plan-report.ts'
 import type { PlanRequest } from '../../../server/src/core/plans/procedure.ts'
 import { getFindings } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'

@@ -1,7 +1,7 @@
 /** Tests how many replicas a datacenter gets at first, and from where they are filled. */
 import { expect, test } from 'vitest'
 import { assessReplicationChange } from '../../../server/src/core/changes/safe-replication.ts'
-import { findAlterableFactors } from '../../../server/src/core/plans/replication-steps.ts'
+import { findAlterableFactors } from '../../../server/src/core/plans/replication/replication-steps.ts'
 import { chooseFirstRf } from '../../../server/src/core/rules/shared/factor-plan.ts'
 import { buildSnapshot, getFindings } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { listFixes } from '../../../server/src/core/findings/finding.ts'
-import { buildPlanReport } from '../../../server/src/core/plans/plan-report.ts'
+import { buildPlanReport } from '../../../server/src/core/plans/output/plan-report.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { getFindings } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'

@@ -1,5 +1,5 @@
 /** Terminal output of `foretell plan`: summary, outline and steps. No command is ever split over two lines. */
-import type { PlanLine, PlanPage, PlanStepPage } from '../../core/plans/plan-page.ts'
+import type { PlanLine, PlanPage, PlanStepPage } from '../../core/plans/output/plan-page.ts'
 import { getTextWidth, replaceControlCharacters, type TerminalLayout } from './terminal-text.ts'
 
 const labelWidth = 9

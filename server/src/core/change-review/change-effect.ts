@@ -3,7 +3,7 @@
 import type { ChangeAction } from '../changes/change-action.ts'
 import type { ClusterChanges } from '../changes/list-changes.ts'
 import { isMeshChange } from '../changes/mesh-changes.ts'
-import { needsTunnelRestart } from '../plans/tunnel-steps.ts'
+import { needsTunnelRestart } from '../plans/tunnels/tunnel-steps.ts'
 import type { ReviewedChange } from './change-actions.ts'
 
 /**

@@ -10,7 +10,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { formatHelp } from '../findings/finding.ts'
 import { getClusterLabel } from '../model/cluster/cluster.ts'
-import { formatClusters } from '../plans/name-lists.ts'
+import { formatClusters } from '../plans/output/name-lists.ts'
 import { describeToleranceByCause } from '../reports/tolerance-changes.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import {

@@ -1,6 +1,6 @@
 /** The WireGuard file of a host in a new cluster. It holds no private key, so it can be committed. */
 
-import { buildPeerSection, defaultListenPort } from '../plans/new-tunnels.ts'
+import { buildPeerSection, defaultListenPort } from '../plans/tunnels/new-tunnels.ts'
 import type { TunnelHost } from './design.ts'
 
 export function formatWireGuardFile(host: TunnelHost, publicKeys: ReadonlyMap<TunnelHost, string>): string {

@@ -8,11 +8,11 @@ import { type Cluster, getClusterLabel, isClusterCalled } from '../model/cluster
 import { describeMissingCluster } from '../reports/coverage-text.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { allProcedures } from './all-procedures.ts'
-import { selectPlanClusters } from './assumed-nodes.ts'
 import { generatePlan, type Plan } from './generate-plan.ts'
 import type { PlanError } from './plan-error.ts'
-import { type PlanOptions, toPlanRequest } from './plan-request.ts'
 import type { PlanRequest, Procedure } from './procedure.ts'
+import { type PlanOptions, toPlanRequest } from './requests/plan-request.ts'
+import { selectPlanClusters } from './steps/assumed-nodes.ts'
 
 export interface NamedPlanRequest {
   readonly procedure: Procedure

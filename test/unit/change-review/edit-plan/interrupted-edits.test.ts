@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest'
 import { planEdit } from '../../../../server/src/core/change-review/edit-plan/plan-edit.ts'
 import { isSimulated, type Plan } from '../../../../server/src/core/plans/plan.ts'
-import { parsePlanRequest } from '../../../../server/src/core/plans/plan-request.ts'
 import type { PlanClusterState } from '../../../../server/src/core/plans/procedure.ts'
-import { isStreaming } from '../../../../server/src/core/plans/step-actions.ts'
+import { parsePlanRequest } from '../../../../server/src/core/plans/requests/plan-request.ts'
+import { isStreaming } from '../../../../server/src/core/plans/safety/step-actions.ts'
 import { unwrap } from '../../../support/unwrap.ts'
-import { buildCluster } from '../../plans/cluster-sketch.ts'
 import { createClusterState, requirePlan } from '../../plans/plan-fixtures.ts'
-import { expectSafeStreams, streamingRequests } from '../../plans/stream-law.ts'
+import { buildCluster } from '../../plans/safety/cluster-sketch.ts'
+import { expectSafeStreams, streamingRequests } from '../../plans/safety/stream-law.ts'
 
 function planTyped(base: PlanClusterState, edited: PlanClusterState): Plan {
   return unwrap(planEdit(base.snapshot, edited.snapshot)).plans.find(isSimulated)!

@@ -9,7 +9,7 @@ import { createKey } from '../../../support/file-editor.ts'
 import { share } from '../../../support/test-size.ts'
 import { unwrap } from '../../../support/unwrap.ts'
 import { createClusterState, loadTwoDatacenters, requirePlan } from '../../plans/plan-fixtures.ts'
-import { procedureCases } from '../../plans/procedure-cases.ts'
+import { procedureCases } from '../../plans/procedures/procedure-cases.ts'
 
 const fill = ({ parsed }: Snapshot): Snapshot =>
   createClusterState(

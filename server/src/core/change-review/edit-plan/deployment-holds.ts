@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../collections/group-by.ts'
 import { hasEdits, type StepEditState } from '../../plans/plan.ts'
-import { listRestartedNodes } from '../../plans/step-actions.ts'
+import { listRestartedNodes } from '../../plans/safety/step-actions.ts'
 import { formatFiles } from './edit-names.ts'
 import type { OrderedStep } from './ordered-step.ts'
 

@@ -4,7 +4,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { code } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
-import { formatNames } from '../../plans/name-lists.ts'
+import { formatNames } from '../../plans/output/name-lists.ts'
 import { isRendered } from '../../source/rendered-file.ts'
 import { type Difference, getPath } from '../steps/differences.ts'
 

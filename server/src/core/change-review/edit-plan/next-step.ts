@@ -1,11 +1,11 @@
 /** Drafts the file edits of the next step of a plan on the user's files, so that their keys and comments stay. */
 
 import { err, ok, type Result } from '../../control-flow/result.ts'
-import { applyStepEdit } from '../../plans/apply-step-edit.ts'
-import { addAssumedNodes } from '../../plans/assumed-nodes.ts'
 import { enableOverrides } from '../../plans/deployed/adapt-plan.ts'
+import { applyStepEdit } from '../../plans/edits/apply-step-edit.ts'
 import { followPlanCluster, type NamedPlanRequest } from '../../plans/named-plan.ts'
 import { hasEdits, isSimulated, isStepMade, type PlannedFileChange, type PrintablePlan } from '../../plans/plan.ts'
+import { addAssumedNodes } from '../../plans/steps/assumed-nodes.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
 export interface NextStep {

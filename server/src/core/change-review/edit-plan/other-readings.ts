@@ -3,7 +3,7 @@
 import { quoteShellWord } from '../../format/escape.ts'
 import { renderOn, type Surface } from '../../format/text.ts'
 import { getProcedure } from '../../plans/all-procedures.ts'
-import type { CandidateProcedure } from '../../plans/candidate-procedures.ts'
+import type { CandidateProcedure } from '../../plans/requests/candidate-procedures.ts'
 
 export function listConditions(
   { name, request: { node, to } }: CandidateProcedure,

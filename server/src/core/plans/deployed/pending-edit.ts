@@ -1,7 +1,7 @@
 /** The edits of a step that Foretell simulates but cannot write to a file, so that the operator has to make them. */
 import type { Node } from '../../model/node/node.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import type { YamlChange } from '../yaml-changes.ts'
+import type { YamlChange } from '../output/yaml-changes.ts'
 
 export type PendingEdit =
   | { readonly kind: 'setting'; readonly node: Node; readonly change: YamlChange }

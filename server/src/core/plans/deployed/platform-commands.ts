@@ -13,10 +13,10 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
-import { formatNodes } from '../name-lists.ts'
-import { nodetoolCommands } from '../operator-commands.ts'
+import { nodetoolCommands } from '../commands/operator-commands.ts'
+import { formatNodes } from '../output/name-lists.ts'
+import { listYamlValues } from '../output/yaml-changes.ts'
 import type { PlanPrecondition, RestartInstruction } from '../procedure.ts'
-import { listYamlValues } from '../yaml-changes.ts'
 import { findKubernetesObject, formatPodKubectl, getDeclaredName, getNodePlatform, isContainer } from './platform.ts'
 
 export interface Restart {

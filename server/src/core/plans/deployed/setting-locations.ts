@@ -5,7 +5,7 @@ import type { Node } from '../../model/node/node.ts'
 import { getOriginChain, isDeploymentDefault, resolveOrigin } from '../../source/rendered-file.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 import { trimChars } from '../../strings/trim.ts'
-import type { YamlChange } from '../yaml-changes.ts'
+import type { YamlChange } from '../output/yaml-changes.ts'
 import { formatSourceLocation, getDeclaredName, getNodePlatform } from './platform.ts'
 
 export interface SettingLocation {

@@ -12,9 +12,9 @@ import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
 import { trimChars } from '../../strings/trim.ts'
 import { removeYamlKey } from '../../syntax/yaml/yaml-edits.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { changeValue, type EditChange } from '../edit-description.ts'
+import { changeValue, type EditChange } from '../output/edit-description.ts'
+import { listYamlValues } from '../output/yaml-changes.ts'
 import type { FileTextByPath, PlanClusterState } from '../procedure.ts'
-import { listYamlValues } from '../yaml-changes.ts'
 import { applyOverrides, noOverrides } from './deployment-overrides.ts'
 
 /** Takes the versions of deployed nodes out of a step's draft of foretell.yaml. */

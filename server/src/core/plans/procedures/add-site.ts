@@ -6,15 +6,15 @@
 import { err, ok } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { describeReload } from '../../rules/shared/tunnel-reload.ts'
-import { ofJoining } from '../claims.ts'
-import { createPlanFileDrafts } from '../file-drafts.ts'
-import { validateNodeCopyable } from '../new-node-files.ts'
-import type { NewTunnels } from '../new-tunnels.ts'
-import { buildTunnelCommands, draftNewNodeTunnels, findFullMeshInterfaces } from '../new-tunnels.ts'
+import { createPlanFileDrafts } from '../edits/file-drafts.ts'
+import { validateNodeCopyable } from '../edits/new-node-files.ts'
 import type { NewHost, PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
-import { findNetworkTool, reachCheck, requireWgQuick } from '../sync-tunnels.ts'
-import { listTunnelSteps } from '../tunnel-steps.ts'
-import { draftTypedTunnels, listTypedMeshChanges } from '../typed-edit.ts'
+import { ofJoining } from '../requests/claims.ts'
+import { draftTypedTunnels, listTypedMeshChanges } from '../requests/typed-edit.ts'
+import type { NewTunnels } from '../tunnels/new-tunnels.ts'
+import { buildTunnelCommands, draftNewNodeTunnels, findFullMeshInterfaces } from '../tunnels/new-tunnels.ts'
+import { findNetworkTool, reachCheck, requireWgQuick } from '../tunnels/sync-tunnels.ts'
+import { listTunnelSteps } from '../tunnels/tunnel-steps.ts'
 
 export const addSiteProcedure: Procedure = {
   name: 'add-site',

@@ -25,16 +25,21 @@ import type { RfByDatacenter } from '../../model/keyspace/plain-factors.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import { splitList } from '../../strings/split-list.ts'
-import { refuseAbandonedKeyspaces } from '../abandoned-keyspaces.ts'
-import { stableRingPrecondition } from '../cluster-checks.ts'
-import { buildCleanupAction, buildRebuildAction, buildRepairAction, listDatacenterNodes } from '../data-commands.ts'
+import {
+  buildCleanupAction,
+  buildRebuildAction,
+  buildRepairAction,
+  listDatacenterNodes,
+} from '../commands/data-commands.ts'
+import { refuseAbandonedKeyspaces } from '../membership/abandoned-keyspaces.ts'
+import { listForgetRangesActions } from '../membership/streamed-ranges.ts'
 import { createValueError, type PlanError } from '../plan-error.ts'
 import type { OptionChoice, PlanClusterState, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
-import { createRaiseStep, missedWritesWarning, planSimpleRaise, raisingRationale } from '../raise-steps.ts'
-import { withRestrictedReads } from '../read-restrictions.ts'
-import { findKeyspace, findRfByDatacenter, getRfIn } from '../replication-edits.ts'
-import { buildAlterAction, draftReplication, listRepairSteps } from '../replication-steps.ts'
-import { listForgetRangesActions } from '../streamed-ranges.ts'
+import { createRaiseStep, missedWritesWarning, planSimpleRaise, raisingRationale } from '../replication/raise-steps.ts'
+import { withRestrictedReads } from '../replication/read-restrictions.ts'
+import { findKeyspace, findRfByDatacenter, getRfIn } from '../replication/replication-edits.ts'
+import { buildAlterAction, draftReplication, listRepairSteps } from '../replication/replication-steps.ts'
+import { stableRingPrecondition } from '../steps/cluster-checks.ts'
 
 /** One ALTER KEYSPACE statement. */
 interface FactorChange {

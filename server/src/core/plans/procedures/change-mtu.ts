@@ -6,11 +6,11 @@
 import { err, ok } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
-import { createPlanFileDrafts } from '../file-drafts.ts'
+import { createPlanFileDrafts } from '../edits/file-drafts.ts'
 import { createValueError } from '../plan-error.ts'
 import type { PlanStep, Procedure } from '../procedure.ts'
-import { requireWgQuick } from '../sync-tunnels.ts'
-import { checkUnderlayMtu, getMtu, listMtuActions, listMtuRepairActions } from '../tunnel-mtu.ts'
+import { requireWgQuick } from '../tunnels/sync-tunnels.ts'
+import { checkUnderlayMtu, getMtu, listMtuActions, listMtuRepairActions } from '../tunnels/tunnel-mtu.ts'
 
 export const changeMtuProcedure: Procedure = {
   name: 'change-mtu',

@@ -8,10 +8,10 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getSeedHost } from '../../model/node/loopback-seeds.ts'
 import { describeNodeLocation } from '../../reports/failure-target-list.ts'
 import { splitList } from '../../strings/split-list.ts'
-import { createPlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
-import { nodetoolCommands } from '../operator-commands.ts'
+import { nodetoolCommands } from '../commands/operator-commands.ts'
+import { createPlanFileDrafts, validateNodesEditable } from '../edits/file-drafts.ts'
+import { buildSeedReloadActions, listSeedNames, writeSeeds } from '../edits/seed-lists.ts'
 import type { OptionChoice, PlanStep, Procedure } from '../procedure.ts'
-import { buildSeedReloadActions, listSeedNames, writeSeeds } from '../seed-lists.ts'
 
 export const changeSeedsProcedure: Procedure = {
   name: 'change-seeds',

@@ -8,9 +8,9 @@ import { locationSourceBySnitch } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { dirName } from '../../source/source-file.ts'
-import { createPlanFileDrafts, draftSettingEdit, validateNodesEditable } from '../file-drafts.ts'
+import { createPlanFileDrafts, draftSettingEdit, validateNodesEditable } from '../edits/file-drafts.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
-import { createRollingStep } from '../rolling-restart.ts'
+import { createRollingStep } from '../steps/rolling-restart.ts'
 
 const targetSnitch = 'GossipingPropertyFileSnitch'
 

@@ -13,15 +13,12 @@ import { getRingReplication } from '../../model/client/workload.ts'
 import { type Cluster, type Datacenter, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
-import { checkNodeCount } from '../assumed-nodes.ts'
-import { stableRingPrecondition } from '../cluster-checks.ts'
-import { buildCleanupAction, buildRepairAction, listNames } from '../data-commands.ts'
-import { listKeyspacesQuery } from '../data-preconditions.ts'
-import { nodetoolCommands } from '../operator-commands.ts'
+import { buildCleanupAction, buildRepairAction, listNames } from '../commands/data-commands.ts'
+import { nodetoolCommands } from '../commands/operator-commands.ts'
 import { createValueError } from '../plan-error.ts'
 import type { PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
-import { withRestrictedReads } from '../read-restrictions.ts'
-import { findKeyspace, findRfByDatacenter } from '../replication-edits.ts'
+import { withRestrictedReads } from '../replication/read-restrictions.ts'
+import { findKeyspace, findRfByDatacenter } from '../replication/replication-edits.ts'
 import {
   buildAlterActions,
   draftReplication,
@@ -29,7 +26,10 @@ import {
   filterDurableKeyspaces,
   listAssumedReadPreconditions,
   listRepairSteps,
-} from '../replication-steps.ts'
+} from '../replication/replication-steps.ts'
+import { listKeyspacesQuery } from '../safety/data-preconditions.ts'
+import { checkNodeCount } from '../steps/assumed-nodes.ts'
+import { stableRingPrecondition } from '../steps/cluster-checks.ts'
 
 export const changeStrategyProcedure: Procedure = {
   name: 'change-strategy',

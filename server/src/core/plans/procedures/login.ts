@@ -15,10 +15,14 @@ import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getClassSetting, getRawNodeSetting, getSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { stableRingPrecondition } from '../cluster-checks.ts'
-import { checkOthers, formatCqlshCommand } from '../cqlsh-command.ts'
-import { createPlanFileDrafts, draftSettingEdit, type PlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
-import { nodetoolCommands, quoteCqlName } from '../operator-commands.ts'
+import { checkOthers, formatCqlshCommand } from '../commands/cqlsh-command.ts'
+import { nodetoolCommands, quoteCqlName } from '../commands/operator-commands.ts'
+import {
+  createPlanFileDrafts,
+  draftSettingEdit,
+  type PlanFileDrafts,
+  validateNodesEditable,
+} from '../edits/file-drafts.ts'
 import type {
   FileTextByPath,
   PlanClusterState,
@@ -27,12 +31,13 @@ import type {
   PlanStepAction,
   Procedure,
 } from '../procedure.ts'
-import { withRestrictedReads } from '../read-restrictions.ts'
-import { buildAlterStatement, findRfByDatacenter, writeReplicationMigration } from '../replication-edits.ts'
-import { listRepairSteps } from '../replication-steps.ts'
-import { buildConfigRestartActions, createRollingStep } from '../rolling-restart.ts'
-import { listNodeOutagePreconditions } from '../step-outage.ts'
-import { endsWithNodes, findTypedNode, stopAfter } from '../typed-edit.ts'
+import { withRestrictedReads } from '../replication/read-restrictions.ts'
+import { buildAlterStatement, findRfByDatacenter, writeReplicationMigration } from '../replication/replication-edits.ts'
+import { listRepairSteps } from '../replication/replication-steps.ts'
+import { endsWithNodes, findTypedNode, stopAfter } from '../requests/typed-edit.ts'
+import { listNodeOutagePreconditions } from '../safety/step-outage.ts'
+import { stableRingPrecondition } from '../steps/cluster-checks.ts'
+import { buildConfigRestartActions, createRollingStep } from '../steps/rolling-restart.ts'
 
 const hasAuthenticator = (node: Node) => knownValue(getClassSetting(node, 'authenticator')) !== 'AllowAllAuthenticator'
 const hasAuthorizer = (node: Node) => knownValue(getClassSetting(node, 'authorizer')) !== 'AllowAllAuthorizer'

@@ -16,10 +16,9 @@ import { listWorkloadConfigs } from '../../model/client/client-workloads.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
-import { refuseAbandonedKeyspaces } from '../abandoned-keyspaces.ts'
-import { stableRingPrecondition } from '../cluster-checks.ts'
-import { buildRebuildAction, listDatacenterNodes, listNames } from '../data-commands.ts'
-import { listOversizedSimpleKeyspaces } from '../data-preconditions.ts'
+import { buildRebuildAction, listDatacenterNodes, listNames } from '../commands/data-commands.ts'
+import { validateNodesEditable } from '../edits/file-drafts.ts'
+import { refuseAbandonedKeyspaces } from '../membership/abandoned-keyspaces.ts'
 import {
   checkAllKeyspacesKnown,
   createDropReplicasStep,
@@ -28,16 +27,15 @@ import {
   type DatacenterRemoval,
   listCmsSteps,
   listReplicatedKeyspaces,
-} from '../datacenter-removal.ts'
-import { listDecommissionActions } from '../decommission-actions.ts'
-import { validateNodesEditable } from '../file-drafts.ts'
-import { earlyFileRemovalWarning, listSeedRemovalSteps } from '../leaving-steps.ts'
-import { sortNaturally } from '../name-lists.ts'
+} from '../membership/datacenter-removal.ts'
+import { listDecommissionActions } from '../membership/decommission-actions.ts'
+import { earlyFileRemovalWarning, listSeedRemovalSteps } from '../membership/leaving-steps.ts'
+import { listForgetRangesActions } from '../membership/streamed-ranges.ts'
+import { sortNaturally } from '../output/name-lists.ts'
 import { createValueError, type PlanError } from '../plan-error.ts'
 import type { PlanClusterState, PlanOutline, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
-import { createDatacenterOption, successorOption } from '../procedure-options.ts'
-import { withRestrictedReads } from '../read-restrictions.ts'
-import { findKeyspace, findRfByDatacenter, getRfIn, isMappedTo } from '../replication-edits.ts'
+import { withRestrictedReads } from '../replication/read-restrictions.ts'
+import { findKeyspace, findRfByDatacenter, getRfIn, isMappedTo } from '../replication/replication-edits.ts'
 import {
   buildAlterActions,
   draftReplication,
@@ -45,8 +43,10 @@ import {
   filterDurableKeyspaces,
   listAssumedReadPreconditions,
   listRepairSteps,
-} from '../replication-steps.ts'
-import { listForgetRangesActions } from '../streamed-ranges.ts'
+} from '../replication/replication-steps.ts'
+import { createDatacenterOption, successorOption } from '../requests/procedure-options.ts'
+import { listOversizedSimpleKeyspaces } from '../safety/data-preconditions.ts'
+import { stableRingPrecondition } from '../steps/cluster-checks.ts'
 import { planDeadDatacenterRemoval } from './remove-dead-datacenter.ts'
 
 export const removeDatacenterProcedure: Procedure = {

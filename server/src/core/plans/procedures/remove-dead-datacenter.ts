@@ -7,16 +7,16 @@ import { isSince } from '../../catalog/cassandra-version.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
-import { listRemoveNodeActions } from '../data-commands.ts'
+import { listRemoveNodeActions } from '../commands/data-commands.ts'
 import {
   createDropReplicasStep,
   createLeaveStep,
   createMoveClientsStep,
   type DatacenterRemoval,
   listCmsSteps,
-} from '../datacenter-removal.ts'
-import { repairAfterRemovalStep, validateDeadNodes } from '../dead-nodes.ts'
-import { listSeedRemovalSteps } from '../leaving-steps.ts'
+} from '../membership/datacenter-removal.ts'
+import { repairAfterRemovalStep, validateDeadNodes } from '../membership/dead-nodes.ts'
+import { listSeedRemovalSteps } from '../membership/leaving-steps.ts'
 import type { PlanError } from '../plan-error.ts'
 import type { PlanOutline, PlanRequest } from '../procedure.ts'
 

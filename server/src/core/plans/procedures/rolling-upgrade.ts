@@ -28,7 +28,7 @@ import {
   type UpgradeRequirements,
 } from '../../rules/shared/upgrade-requirements.ts'
 import type { PlanClusterState, PlanOutline, Procedure } from '../procedure.ts'
-import { findTypedNode } from '../typed-edit.ts'
+import { findTypedNode } from '../requests/typed-edit.ts'
 import { createCompletion, createPause, createRemainingSteps } from '../upgrade/completion-steps.ts'
 import { createNodeUpgradeSteps } from '../upgrade/node-steps.ts'
 import { createPreparationStep } from '../upgrade/preparation-step.ts'

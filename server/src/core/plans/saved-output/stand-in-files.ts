@@ -15,7 +15,7 @@ import { findPrintedSetting } from '../../model/observed/observed-settings.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { knownValue } from '../../source/fact.ts'
 import { dirName, joinPath, standInFolderName } from '../../source/source-file.ts'
-import { chooseSeeds } from '../seed-lists.ts'
+import { chooseSeeds } from '../edits/seed-lists.ts'
 
 export const getStandInFolder = ({ config }: Cluster): string =>
   joinPath(dirName(config.file?.path ?? ''), standInFolderName)

@@ -12,7 +12,7 @@ import {
   needsLegacySslPort,
 } from '../../rules/shared/upgrade-requirements.ts'
 import { applyEdits } from '../../source/text-edit.ts'
-import { createPlanFileDrafts, draftSettingEdit, writeProjectConfig } from '../file-drafts.ts'
+import { createPlanFileDrafts, draftSettingEdit, writeProjectConfig } from '../edits/file-drafts.ts'
 import type { FileTextByPath, PlanClusterState } from '../procedure.ts'
 
 interface TransitionSetting {
