@@ -1,7 +1,7 @@
 /** The steppers that try other nodes, racks and RFs. */
 
 import type { JSX } from 'preact'
-import type { ClusterMapDatacenter } from '../../server/src/core/reports/cluster-map.ts'
+import type { ClusterMapDatacenter } from '../../server/src/core/reports/map/cluster-map.ts'
 import type { TrialAnswer } from '../../server/src/core/reports/what-if/trial-answer.ts'
 import type { TriedDatacenter } from '../../server/src/core/reports/what-if/tried-values.ts'
 import { inputLimits } from '../../server/src/core/source/limits.ts'

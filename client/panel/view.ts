@@ -2,7 +2,7 @@
 
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
-import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
+import type { ClusterMap } from '../../server/src/core/reports/map/cluster-map.ts'
 import type { WhatIfAnswer } from '../../server/src/core/reports/what-if/what-if-answer.ts'
 import type { QuestionEvents, WhatIfState } from './messages.ts'
 import type { SelectedResult } from './result-selection.ts'

@@ -4,8 +4,8 @@
  * Uses 1,000 nodes in 5 datacenters with 3 keyspaces, 50 nodes with 30 keyspaces, and 300 nodes behind one WireGuard
  * gateway per datacenter. Prints time and memory as ratios to `foretell check` on the same files in the same run.
  */
-import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
-import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
+import { buildFailureReport } from '../../server/src/core/reports/failure/failure-report.ts'
+import { buildResilienceReport } from '../../server/src/core/reports/resilience/resilience-report.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { derivePublicKey } from '../../server/src/core/syntax/wireguard/keys.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'

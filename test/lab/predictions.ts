@@ -2,7 +2,7 @@
 
 import { setTimeout as pause } from 'node:timers/promises'
 import type { AvailabilityVerdict } from '../../server/src/core/analysis/failure/outcome.ts'
-import type { ClusterFailureReport, FailureReport } from '../../server/src/core/reports/failure-report.ts'
+import type { ClusterFailureReport, FailureReport } from '../../server/src/core/reports/failure/failure-report.ts'
 import { runCli } from '../scenarios/cases/run-cli.ts'
 
 export interface Comparison {

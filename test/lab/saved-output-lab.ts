@@ -4,7 +4,7 @@
  */
 
 import { listAllowedLevels } from '../../server/src/core/analysis/requests/consistency-level.ts'
-import type { ComparedOutcome } from '../../server/src/core/reports/failure-report.ts'
+import type { ComparedOutcome } from '../../server/src/core/reports/failure/failure-report.ts'
 import { runCli } from '../scenarios/cases/run-cli.ts'
 import { waitUntil, writeFiles } from './cassandra-node.ts'
 import { type FailureCluster, keyspaces, nodes, rangeKeys, topology } from './failure-cluster.ts'

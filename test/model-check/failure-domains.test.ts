@@ -1,6 +1,6 @@
 /** On random clusters, a link fails like its tunnels, and a zone like its nodes. */
 import { expect, test } from 'vitest'
-import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
+import { buildFailureReport } from '../../server/src/core/reports/failure/failure-report.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { shareOfRuns } from '../support/test-size.ts'
 import { unwrap } from '../support/unwrap.ts'

@@ -4,8 +4,8 @@
  */
 import { expect, test } from 'vitest'
 import { needsAssumedNodes } from '../../server/src/core/model/cluster/complete-cluster.ts'
-import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
-import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
+import { buildFailureReport } from '../../server/src/core/reports/failure/failure-report.ts'
+import { buildResilienceReport } from '../../server/src/core/reports/resilience/resilience-report.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { shareOfRuns, sparse } from '../support/test-size.ts'

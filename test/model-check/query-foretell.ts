@@ -2,8 +2,8 @@
  * Queries Foretell about generated files, through its snapshot and the functions behind its commands and hovers. No
  * other file of the model check depends on Foretell's API.
  */
-import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
-import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
+import { buildFailureReport } from '../../server/src/core/reports/failure/failure-report.ts'
+import { buildResilienceReport } from '../../server/src/core/reports/resilience/resilience-report.ts'
 import { computeSingleFailureTolerance } from '../../server/src/core/simulation/tolerance/keyspace-survival.ts'
 import { getSpanText } from '../../server/src/core/source/span.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'

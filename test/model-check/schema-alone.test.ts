@@ -4,8 +4,8 @@
  */
 import { expect, test } from 'vitest'
 import { completeCluster } from '../../server/src/core/model/cluster/complete-cluster.ts'
-import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
-import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
+import { buildFailureReport } from '../../server/src/core/reports/failure/failure-report.ts'
+import { buildResilienceReport } from '../../server/src/core/reports/resilience/resilience-report.ts'
 import { getOutcomeKey } from '../../server/src/core/simulation/assessment/simulated-failure.ts'
 import { getCutSize } from '../../server/src/core/simulation/tolerance/tolerance-rows.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'

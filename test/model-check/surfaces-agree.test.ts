@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { evaluateAssertion } from '../../server/src/core/assertions/evaluate-assertion.ts'
 import { parseAssertion } from '../../server/src/core/project-config/assertion.ts'
-import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
+import { buildFailureReport } from '../../server/src/core/reports/failure/failure-report.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { findKeyspaceLens } from '../support/keyspace-lens.ts'
 import { shareOfRuns } from '../support/test-size.ts'

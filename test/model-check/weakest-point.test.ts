@@ -1,8 +1,8 @@
 /** For random applications, the lens, the hover and the scorecard name the same weakest point, and a click shows it. */
 import { expect, test } from 'vitest'
 import { getHover } from '../../server/src/core/editor/hover.ts'
-import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
-import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
+import { buildFailureReport } from '../../server/src/core/reports/failure/failure-report.ts'
+import { buildResilienceReport } from '../../server/src/core/reports/resilience/resilience-report.ts'
 import { losesOnlyOwnDatacenter } from '../../server/src/core/simulation/verdict/lost-datacenters.ts'
 import { formatFailureTarget } from '../../server/src/core/simulation/wording/unit-names.ts'
 import { selectWorstResults } from '../../server/src/core/simulation/wording/verdict-messages.ts'

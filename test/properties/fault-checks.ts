@@ -2,7 +2,7 @@
 
 import { matchesRule } from '../../server/src/core/findings/phases/suppressions.ts'
 import { hasKnownNodes } from '../../server/src/core/model/cluster/cluster.ts'
-import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
+import { buildFailureReport } from '../../server/src/core/reports/failure/failure-report.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import { type AnyRule, severityByEffect } from '../../server/src/core/rules/rule.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'

@@ -1,7 +1,7 @@
 /** The panel marks a single mistake where it was made, and its first step opens that file. */
 
 import { expect, test } from 'vitest'
-import { buildClusterMaps } from '../../server/src/core/reports/cluster-map.ts'
+import { buildClusterMaps } from '../../server/src/core/reports/map/cluster-map.ts'
 import { createSeededRandom } from '../model-check/seeded-random.ts'
 import { ask } from '../support/ask-panel.ts'
 import { analyzeFiles } from '../support/gateway-networks.ts'

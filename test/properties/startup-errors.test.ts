@@ -1,6 +1,6 @@
 /** No gate passes for a node that has the startup error of a rule's example. */
 import { expect, test } from 'vitest'
-import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
+import { buildFailureReport } from '../../server/src/core/reports/failure/failure-report.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { AnyRule } from '../../server/src/core/rules/rule.ts'
 import { createSeededRandom } from '../model-check/seeded-random.ts'

@@ -1,7 +1,7 @@
 /** Laws of answers and strict results, on random clusters whose clients leave various things open. */
 import { expect, test } from 'vitest'
-import { buildAssertionReport } from '../../server/src/core/reports/assertion-report.ts'
-import { buildFailureReport, type FailureRequest } from '../../server/src/core/reports/failure-report.ts'
+import { buildFailureReport, type FailureRequest } from '../../server/src/core/reports/failure/failure-report.ts'
+import { buildAssertionReport } from '../../server/src/core/reports/resilience/assertion-report.ts'
 import { createSeededRandom, type SeededRandom } from '../model-check/seeded-random.ts'
 import { load, python } from '../scenarios/clients/client-fixtures.ts'
 import { shareOfRuns } from '../support/test-size.ts'

@@ -1,7 +1,7 @@
 /** A trial in the panel answers as the same values in files do, and the ring marks the share that is reported. */
 import { expect, test } from 'vitest'
-import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
-import { buildReplicaReport } from '../../server/src/core/reports/replica-report.ts'
+import { buildFailureReport } from '../../server/src/core/reports/failure/failure-report.ts'
+import { buildReplicaReport } from '../../server/src/core/reports/ring/replica-report.ts'
 import { buildWhatIfMaps } from '../../server/src/core/reports/what-if/ask-what-if.ts'
 import { createSeededRandom, type SeededRandom } from '../model-check/seeded-random.ts'
 import { ask, load } from '../support/ask-panel.ts'

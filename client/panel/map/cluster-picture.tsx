@@ -2,8 +2,8 @@
 
 import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
-import type { ClusterMap } from '../../../server/src/core/reports/cluster-map.ts'
-import { listMapDatacenterNodes } from '../../../server/src/core/reports/map-nodes.ts'
+import type { ClusterMap } from '../../../server/src/core/reports/map/cluster-map.ts'
+import { listMapDatacenterNodes } from '../../../server/src/core/reports/map/map-nodes.ts'
 import { useArrowKeys } from '../parts/arrow-keys.ts'
 import { joinClasses } from '../parts/basics.tsx'
 import { useView } from '../view.ts'

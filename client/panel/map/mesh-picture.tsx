@@ -1,7 +1,7 @@
 /** The map of a WireGuard mesh without Cassandra: its hosts on an ellipse, with a hub in the center. */
 
 import type { JSX } from 'preact'
-import { listMapNodes } from '../../../server/src/core/reports/map-nodes.ts'
+import { listMapNodes } from '../../../server/src/core/reports/map/map-nodes.ts'
 import { compareNaturally } from '../../../server/src/core/strings/compare-strings.ts'
 import { useArrowKeys } from '../parts/arrow-keys.ts'
 import { joinClasses } from '../parts/basics.tsx'

@@ -1,6 +1,6 @@
 /** Collects what the answer says about each node. */
 
-import { listMapDatacenterNodes } from '../../../server/src/core/reports/map-nodes.ts'
+import { listMapDatacenterNodes } from '../../../server/src/core/reports/map/map-nodes.ts'
 import { findDatacenterCell } from '../result-selection.ts'
 import type { PanelView } from '../view.ts'
 

@@ -6,7 +6,7 @@ import type {
   ClusterMapDatacenter,
   ClusterMapNode,
   ClusterMapRack,
-} from '../../../server/src/core/reports/cluster-map.ts'
+} from '../../../server/src/core/reports/map/cluster-map.ts'
 import { isTargetDown } from '../failure-targets.ts'
 import { joinClasses } from '../parts/basics.tsx'
 import { FaultMark, Icon } from '../parts/icons.tsx'

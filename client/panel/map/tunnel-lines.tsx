@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { listMapDatacenterNodes } from '../../../server/src/core/reports/map-nodes.ts'
+import { listMapDatacenterNodes } from '../../../server/src/core/reports/map/map-nodes.ts'
 import { joinClasses } from '../parts/basics.tsx'
 import { Icon } from '../parts/icons.tsx'
 import { type PanelView, useView } from '../view.ts'

@@ -3,7 +3,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { pluralize } from '../../../server/src/core/format/text-format.ts'
-import { createHostNamer } from '../../../server/src/core/reports/map-nodes.ts'
+import { createHostNamer } from '../../../server/src/core/reports/map/map-nodes.ts'
 import { Button, joinClasses } from '../parts/basics.tsx'
 import { Icon, Sign } from '../parts/icons.tsx'
 import { Menu } from '../parts/menu.tsx'

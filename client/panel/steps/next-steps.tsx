@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact'
 import { pluralize } from '../../../server/src/core/format/text-format.ts'
-import { listMapDatacenterNodes } from '../../../server/src/core/reports/map-nodes.ts'
+import { listMapDatacenterNodes } from '../../../server/src/core/reports/map/map-nodes.ts'
 import type { Remark } from '../../../server/src/core/reports/what-if/banner.ts'
 import type { WhatIfAnswer } from '../../../server/src/core/reports/what-if/what-if-answer.ts'
 import { changeDatacenter } from '../change-values.ts'

@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { listMapNodes } from '../../../server/src/core/reports/map-nodes.ts'
+import { listMapNodes } from '../../../server/src/core/reports/map/map-nodes.ts'
 import { listMatches } from '../map/node.tsx'
 import { useArrowKeys } from '../parts/arrow-keys.ts'
 import { Button } from '../parts/basics.tsx'

@@ -23,15 +23,15 @@ import {
   buildFailureReport,
   type FailureRequest as CoreFailureRequest,
   type FailureReport,
-} from '../core/reports/failure-report.ts'
+} from '../core/reports/failure/failure-report.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
-import { buildNodesReport, type NodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
+import { buildNodesReport, type NodesReport, prepareNodesReportForOutput } from '../core/reports/nodes/nodes-report.ts'
 import {
   buildResilienceReport,
   type ResilienceRequest as CoreResilienceRequest,
   type ResilienceReport,
-} from '../core/reports/resilience-report.ts'
-import { selectScenarios } from '../core/reports/select-scenarios.ts'
+} from '../core/reports/resilience/resilience-report.ts'
+import { selectScenarios } from '../core/reports/scenarios/select-scenarios.ts'
 import { removeByteOrderMark } from '../core/source/file-encoding.ts'
 import { stateUndeployed } from '../core/workspace/first-start/undeployed-scope.ts'
 import { describeRefusal } from '../core/workspace/mending/describe-mending.ts'

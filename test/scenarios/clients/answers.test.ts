@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
-import { buildFailureReport, type FailureRequest } from '../../../server/src/core/reports/failure-report.ts'
-import { buildClusterScorecard } from '../../../server/src/core/reports/scorecard-report.ts'
+import { buildFailureReport, type FailureRequest } from '../../../server/src/core/reports/failure/failure-report.ts'
+import { buildClusterScorecard } from '../../../server/src/core/reports/resilience/scorecard-report.ts'
 import { isIrrelevantFile } from '../../../server/src/core/syntax/file-kind.ts'
 import { unwrap } from '../../support/unwrap.ts'
 import { formatVerdict } from '../../support/verdict-text.ts'

@@ -1,6 +1,6 @@
 /** Fixtures and helpers for the tests of clients. */
 import { type ClientSetting, describeProfile } from '../../../server/src/core/model/client/client.ts'
-import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
+import { buildFailureReport } from '../../../server/src/core/reports/failure/failure-report.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { unwrap } from '../../support/unwrap.ts'

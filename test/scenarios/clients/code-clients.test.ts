@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
-import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
+import { buildFailureReport } from '../../../server/src/core/reports/failure/failure-report.ts'
 import { getLineText } from '../../../server/src/core/source/line-index.ts'
 import { isIrrelevantFile } from '../../../server/src/core/syntax/file-kind.ts'
 import { isEvidenceOfClusterOrMesh } from '../../../server/src/core/syntax/workspace-evidence.ts'

@@ -1,7 +1,7 @@
 /** Tests how the settings in source code are resolved, and how a client is tied to its cluster. */
 
 import { describe, expect, test } from 'vitest'
-import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
+import { buildFailureReport } from '../../../server/src/core/reports/failure/failure-report.ts'
 import { isIrrelevantFile } from '../../../server/src/core/syntax/file-kind.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { unwrap } from '../../support/unwrap.ts'

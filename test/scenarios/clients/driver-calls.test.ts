@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
+import { buildFailureReport } from '../../../server/src/core/reports/failure/failure-report.ts'
 import { unwrap } from '../../support/unwrap.ts'
 import { go, hosts, java, load, node, python, springData, twoDatacenters } from './client-fixtures.ts'
 import { check, file, schema } from './query-fixtures.ts'

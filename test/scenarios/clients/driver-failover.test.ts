@@ -3,7 +3,7 @@
  * datacenters of three nodes in three racks and RF 3 + 3. The clients are local to dc1.
  */
 import { describe, expect, test } from 'vitest'
-import { buildFailureReport, type FailureRequest } from '../../../server/src/core/reports/failure-report.ts'
+import { buildFailureReport, type FailureRequest } from '../../../server/src/core/reports/failure/failure-report.ts'
 import { unwrap } from '../../support/unwrap.ts'
 import { driverFile, listGaps, load, twoDatacenters } from './client-fixtures.ts'
 

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { listFixes } from '../../../server/src/core/findings/finding.ts'
-import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
+import { buildFailureReport } from '../../../server/src/core/reports/failure/failure-report.ts'
 import { isIrrelevantFile } from '../../../server/src/core/syntax/file-kind.ts'
 import { unwrap } from '../../support/unwrap.ts'
 import {

@@ -3,7 +3,7 @@
  * nodes in one datacenter, one in another, and RF 3 + 1. The clients connect to the first.
  */
 import { expect, test } from 'vitest'
-import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
+import { buildFailureReport } from '../../../server/src/core/reports/failure/failure-report.ts'
 import { unwrap } from '../../support/unwrap.ts'
 import { go, load, node, python } from './client-fixtures.ts'
 

@@ -1,7 +1,7 @@
 /** Tests the clients and keyspaces that are derived from the images of packaged applications. */
 
 import { describe, expect, test } from 'vitest'
-import { buildNodesReport } from '../../../server/src/core/reports/nodes-report.ts'
+import { buildNodesReport } from '../../../server/src/core/reports/nodes/nodes-report.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { getFindings } from '../../support/check.ts'
 import { listClientFindings, listGaps, load, simulateWrites } from './client-fixtures.ts'

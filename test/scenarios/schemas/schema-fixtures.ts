@@ -1,7 +1,7 @@
 /** Shared fixtures and summaries for the tests of schema discovery. */
 
 import { expandOccurrences } from '../../../server/src/core/findings/finding.ts'
-import { buildNodesReport } from '../../../server/src/core/reports/nodes-report.ts'
+import { buildNodesReport } from '../../../server/src/core/reports/nodes/nodes-report.ts'
 import { severityByEffect } from '../../../server/src/core/rules/rule.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import type { NodesReport } from '../../../server/src/core/reports/nodes-report.ts'
+import type { NodesReport } from '../../../server/src/core/reports/nodes/nodes-report.ts'
 import { createTempFolder } from '../../unit/entry/temp-folder.ts'
 import { commitFiles, estate, writeCluster } from './small-estate.ts'
 

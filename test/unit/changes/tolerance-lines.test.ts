@@ -1,7 +1,7 @@
 /** Tests that the footer of `diff` has one line for each cause. */
 import { expect, test } from 'vitest'
 import { renderChangeMarkdown } from '../../../server/src/core/change-review/change-markdown.ts'
-import { describeToleranceByCause } from '../../../server/src/core/reports/tolerance-changes.ts'
+import { describeToleranceByCause } from '../../../server/src/core/reports/resilience/tolerance-changes.ts'
 import { reviewFixture } from './review-fixture.ts'
 
 const writeSchema = (shop: string, logs = "'dc1': 3, 'dc2': 3") => `#- schema.cql

@@ -13,7 +13,7 @@ import {
 } from '../../../client/panel/map/curves.ts'
 import { followGaps } from '../../../client/panel/map/lanes.ts'
 import { chooseLayout, labelNodes } from '../../../client/panel/map/map-layout.ts'
-import type { ClusterMap, ClusterMapNode } from '../../../server/src/core/reports/cluster-map.ts'
+import type { ClusterMap, ClusterMapNode } from '../../../server/src/core/reports/map/cluster-map.ts'
 
 const box = (x: number, y: number): Box => ({ x, y, width: 100, height: 30 })
 const getMiddle = (curve: Curve) => splitCurve(curve, 0.5)[1][0]

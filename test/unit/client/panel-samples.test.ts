@@ -1,8 +1,8 @@
 /** In every sample, the what-if page never looks more reassuring than its verdict. */
 
 import { expect, test } from 'vitest'
-import type { ClusterMap } from '../../../server/src/core/reports/cluster-map.ts'
-import { listMapNodes } from '../../../server/src/core/reports/map-nodes.ts'
+import type { ClusterMap } from '../../../server/src/core/reports/map/cluster-map.ts'
+import { listMapNodes } from '../../../server/src/core/reports/map/map-nodes.ts'
 import { readFolder } from '../../support/read-corpus.ts'
 import { sampleNames } from '../../support/sample-names.ts'
 import { openPage } from './open-page.ts'

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
 import { formatMessage } from '../../../server/src/core/findings/finding.ts'
-import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
+import { buildFailureReport } from '../../../server/src/core/reports/failure/failure-report.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { buildSnapshot, getFindings } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'

@@ -1,6 +1,6 @@
 /** Property: the findings and verdicts about a network depend neither on its folders nor on its private keys. */
 import { expect, test } from 'vitest'
-import { buildResilienceReport } from '../../../server/src/core/reports/resilience-report.ts'
+import { buildResilienceReport } from '../../../server/src/core/reports/resilience/resilience-report.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createSeededRandom, type SeededRandom } from '../../model-check/seeded-random.ts'
 import {

@@ -4,7 +4,7 @@
  * routes also hide where the nodes are, but nothing may become OK.
  */
 import { expect, test } from 'vitest'
-import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
+import { buildFailureReport } from '../../../server/src/core/reports/failure/failure-report.ts'
 import { createSeededRandom } from '../../model-check/seeded-random.ts'
 import {
   analyzeFiles,

@@ -1,7 +1,7 @@
 /** Tests each assumption that keeps the gate from passing, and how the results of several clusters combine. */
 
 import { expect, test } from 'vitest'
-import { buildOutageGate, type GatedFailure } from '../../../server/src/core/reports/gate-report.ts'
+import { buildOutageGate, type GatedFailure } from '../../../server/src/core/reports/failure/gate-report.ts'
 import { assessFailure } from '../../../server/src/core/simulation/verdict/assess-failure.ts'
 import { listGateObstacles } from '../../../server/src/core/simulation/verdict/outage-gate.ts'
 import { createKeyspace } from './simulation-fixtures.ts'

@@ -3,8 +3,8 @@
  */
 
 import { describe, expect, test } from 'vitest'
-import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
-import { buildResilienceReport } from '../../../server/src/core/reports/resilience-report.ts'
+import { buildFailureReport } from '../../../server/src/core/reports/failure/failure-report.ts'
+import { buildResilienceReport } from '../../../server/src/core/reports/resilience/resilience-report.ts'
 import { buildSnapshot, getFindings } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { unwrap } from '../../support/unwrap.ts'

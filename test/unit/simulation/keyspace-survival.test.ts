@@ -5,8 +5,8 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { listFailureTargets } from '../../../server/src/core/reports/failure-target-list.ts'
 import { renderKeyspaceDetails } from '../../../server/src/core/reports/keyspace/level-tables.ts'
+import { listFailureTargets } from '../../../server/src/core/reports/scenarios/failure-target-list.ts'
 import { getClusterAnalysisInput } from '../../../server/src/core/simulation/scenario/cluster-projection.ts'
 import { parseFailure } from '../../../server/src/core/simulation/scenario/failure-targets.ts'
 import { computeSingleFailureTolerance } from '../../../server/src/core/simulation/tolerance/keyspace-survival.ts'

@@ -1,7 +1,7 @@
 /** Tests which facts an answer asks for, and when no fact would settle it. */
 
 import { expect, test } from 'vitest'
-import { requestFacts } from '../../../server/src/core/reports/fact-request.ts'
+import { requestFacts } from '../../../server/src/core/reports/scenarios/fact-request.ts'
 import { listMissingFacts, type UnstatedFact } from '../../../server/src/core/simulation/verdict/missing-facts.ts'
 import { load } from '../workspace/fix-harms/assess-edit.ts'
 import { createKeyspace } from './simulation-fixtures.ts'

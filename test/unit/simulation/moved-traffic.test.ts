@@ -2,9 +2,12 @@
 
 import { describe, expect, test } from 'vitest'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
-import { summarizeCluster } from '../../../server/src/core/reports/cluster-summaries.ts'
-import { buildFailureReport, type FailureReportResult } from '../../../server/src/core/reports/failure-report.ts'
-import { createKeyspaceJudge } from '../../../server/src/core/reports/keyspace-verdict.ts'
+import { summarizeCluster } from '../../../server/src/core/reports/failure/cluster-summaries.ts'
+import {
+  buildFailureReport,
+  type FailureReportResult,
+} from '../../../server/src/core/reports/failure/failure-report.ts'
+import { createKeyspaceJudge } from '../../../server/src/core/reports/resilience/keyspace-verdict.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { runCommand } from '../cli/run-command.ts'

@@ -1,7 +1,7 @@
 /** Inputs on which the gate must not pass, because of what it would leave unchecked, and healthy ones on which it must. */
 import { expect, test } from 'vitest'
-import { buildFailureDocument } from '../../../server/src/core/reports/failure-document.ts'
-import { buildFailureReport, type FailureRequest } from '../../../server/src/core/reports/failure-report.ts'
+import { buildFailureDocument } from '../../../server/src/core/reports/failure/failure-document.ts'
+import { buildFailureReport, type FailureRequest } from '../../../server/src/core/reports/failure/failure-report.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { unwrap } from '../../support/unwrap.ts'

@@ -1,7 +1,7 @@
 /** What is assumed where no file says otherwise: the serial level, the user, and the statements that code sends. */
 
 import { describe, expect, test } from 'vitest'
-import { buildAssertionReport } from '../../../server/src/core/reports/assertion-report.ts'
+import { buildAssertionReport } from '../../../server/src/core/reports/resilience/assertion-report.ts'
 import { createSnapshot } from '../../model-check/query-foretell.ts'
 import { formatVerdict } from '../../support/verdict-text.ts'
 import { runCommand } from '../cli/run-command.ts'

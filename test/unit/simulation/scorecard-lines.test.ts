@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
-import { buildClusterScorecard } from '../../../server/src/core/reports/scorecard-report.ts'
+import { buildClusterScorecard } from '../../../server/src/core/reports/resilience/scorecard-report.ts'
 import { analyzeFiles, createNetwork, writeNetwork } from '../../support/gateway-networks.ts'
 
 test.each(

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { selectResult } from '../../../client/panel/result-selection.ts'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
-import { buildClusterScorecard } from '../../../server/src/core/reports/scorecard-report.ts'
+import { buildClusterScorecard } from '../../../server/src/core/reports/resilience/scorecard-report.ts'
 import { askWhatIf } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'

@@ -1,7 +1,7 @@
 /** Small clusters for the tests of `simulate` and `resilience`, and functions that run these commands on them. */
 import { expect } from 'vitest'
-import type { ClusterFailureReport } from '../../../server/src/core/reports/failure-report.ts'
-import type { ClusterResilience } from '../../../server/src/core/reports/resilience-report.ts'
+import type { ClusterFailureReport } from '../../../server/src/core/reports/failure/failure-report.ts'
+import type { ClusterResilience } from '../../../server/src/core/reports/resilience/resilience-report.ts'
 import { runCommand } from '../cli/run-command.ts'
 
 export type Files = Record<string, string>

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { chooseClusterTitle } from '../../../server/src/core/model/cluster/cluster-name.ts'
-import { buildClusterMaps } from '../../../server/src/core/reports/cluster-map.ts'
-import { findSmallestFailure } from '../../../server/src/core/reports/smallest-failure.ts'
+import { buildClusterMaps } from '../../../server/src/core/reports/map/cluster-map.ts'
+import { findSmallestFailure } from '../../../server/src/core/reports/resilience/smallest-failure.ts'
 import { ask, load } from '../../support/ask-panel.ts'
 import { type ClusterSpec, threeRacks, writeCluster } from '../remedies/cluster-spec.ts'
 

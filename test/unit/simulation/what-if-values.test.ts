@@ -1,7 +1,7 @@
 /** What the panel saves to foretell.yaml, the reasons on its ring, and the remedy for a whole service. */
 
 import { expect, test } from 'vitest'
-import { buildReplicaReport } from '../../../server/src/core/reports/replica-report.ts'
+import { buildReplicaReport } from '../../../server/src/core/reports/ring/replica-report.ts'
 import type { StateRequest } from '../../../server/src/core/reports/what-if/state-facts.ts'
 import { stateFacts } from '../../../server/src/core/reports/what-if/state-facts.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'

@@ -6,7 +6,7 @@ import { looksLikeError, readLogError } from '../../core/help/errors/recognize-e
 import { buildRulePage, findRuleById, listRuleTitles, renderRulePage } from '../../core/help/rule-page.ts'
 import { explainLog } from '../../core/reports/diagnosis/diagnosis-document.ts'
 import { buildReportListBlock, type ReportBlock, renderMarkdown } from '../../core/reports/document.ts'
-import { selectScenarios } from '../../core/reports/select-scenarios.ts'
+import { selectScenarios } from '../../core/reports/scenarios/select-scenarios.ts'
 import { inputLimits } from '../../core/source/limits.ts'
 import { baseName, pastedFileName } from '../../core/source/source-file.ts'
 import { findClosestName } from '../../core/strings/closest-name.ts'

@@ -1,7 +1,7 @@
 /** `foretell init [PATH]`: generates a foretell.yaml from the clusters that were found, for the user to complete. */
 
 import { pluralize } from '../../core/format/text-format.ts'
-import { generateInitialForetellYaml } from '../../core/reports/initial-foretell-yaml.ts'
+import { generateInitialForetellYaml } from '../../core/reports/nodes/initial-foretell-yaml.ts'
 import { parseCliArguments } from '../arguments/arguments.ts'
 import { UsageError } from '../arguments/usage.ts'
 import type { CliHost } from '../host.ts'

@@ -8,7 +8,7 @@ import {
   type KeyspaceReplicas,
   type ReplicaRange,
   type ReplicaReport,
-} from '../../core/reports/replica-report.ts'
+} from '../../core/reports/ring/replica-report.ts'
 import { parseCliArguments } from '../arguments/arguments.ts'
 import { requireOk, UsageError } from '../arguments/usage.ts'
 import { printReportJson } from '../formats/print-json.ts'

@@ -3,8 +3,11 @@
 import { buildCoverageBlocks } from '../../core/reports/coverage-text.ts'
 import { renderMarkdown } from '../../core/reports/document.ts'
 import { buildMeshResilienceBlocks } from '../../core/reports/mesh/mesh-resilience-report.ts'
-import { buildResilienceDocument, getCoverageBelowScorecards } from '../../core/reports/resilience-document.ts'
-import { buildResilienceReportTask } from '../../core/reports/resilience-report.ts'
+import {
+  buildResilienceDocument,
+  getCoverageBelowScorecards,
+} from '../../core/reports/resilience/resilience-document.ts'
+import { buildResilienceReportTask } from '../../core/reports/resilience/resilience-report.ts'
 import { mapCoveragePaths } from '../../core/source/not-analyzed.ts'
 import { parseCliArguments, toScenarioRequest } from '../arguments/arguments.ts'
 import { requireOk } from '../arguments/usage.ts'

@@ -2,8 +2,8 @@
 
 import { buildCoverageBlocks } from '../../core/reports/coverage-text.ts'
 import { renderMarkdown } from '../../core/reports/document.ts'
-import { buildFailureDocument, getUnquotedCoverage } from '../../core/reports/failure-document.ts'
-import { buildFailureReport } from '../../core/reports/failure-report.ts'
+import { buildFailureDocument, getUnquotedCoverage } from '../../core/reports/failure/failure-document.ts'
+import { buildFailureReport } from '../../core/reports/failure/failure-report.ts'
 import { mapCoveragePaths } from '../../core/source/not-analyzed.ts'
 import {
   createInvalidCliValueError,

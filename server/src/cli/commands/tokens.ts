@@ -2,7 +2,7 @@
 
 import { stringifyCiSafeJson } from '../../core/format/escape.ts'
 import { formatPercent } from '../../core/format/percent.ts'
-import { buildTokenPlan, type TokenPlan } from '../../core/reports/token-plan.ts'
+import { buildTokenPlan, type TokenPlan } from '../../core/reports/ring/token-plan.ts'
 import { parseCliArguments } from '../arguments/arguments.ts'
 import type { CliHost } from '../host.ts'
 import { createPainter, formatLabeledLines } from '../terminal/terminal-text.ts'

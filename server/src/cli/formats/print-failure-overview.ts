@@ -7,14 +7,18 @@ import { groupBy } from '../../core/collections/group-by.ts'
 import { escapeHtml, renderHtmlText } from '../../core/format/escape.ts'
 import { code, joinSentences } from '../../core/format/message-template.ts'
 import { capitalize, formatList, pluralize } from '../../core/format/text-format.ts'
-import type { ClusterMap } from '../../core/reports/cluster-map.ts'
 import { listStepParagraphs, type ReportStep } from '../../core/reports/document.ts'
-import type { FailureOverview, FailureOverviewLine, FailureOverviewRow } from '../../core/reports/failure-overview.ts'
-import type { FailureTarget } from '../../core/reports/failure-target-list.ts'
-import { createHostNamer } from '../../core/reports/map-nodes.ts'
-import type { ResilienceTextReportData } from '../../core/reports/resilience-report.ts'
-import { describeCluster } from '../../core/reports/scenario-lines.ts'
-import { describeReportScorecard } from '../../core/reports/scorecard-report.ts'
+import type { ClusterMap } from '../../core/reports/map/cluster-map.ts'
+import { createHostNamer } from '../../core/reports/map/map-nodes.ts'
+import type {
+  FailureOverview,
+  FailureOverviewLine,
+  FailureOverviewRow,
+} from '../../core/reports/resilience/failure-overview.ts'
+import type { ResilienceTextReportData } from '../../core/reports/resilience/resilience-report.ts'
+import { describeReportScorecard } from '../../core/reports/resilience/scorecard-report.ts'
+import type { FailureTarget } from '../../core/reports/scenarios/failure-target-list.ts'
+import { describeCluster } from '../../core/reports/scenarios/scenario-lines.ts'
 
 /** Further rows, and further targets of a row, are collapsed. */
 const [maxRows, maxTargets] = [12, 3]

@@ -26,7 +26,7 @@ import {
   describeToleranceByCause,
   describeToleranceChange,
   summarizeToleranceChanges,
-} from '../../core/reports/tolerance-changes.ts'
+} from '../../core/reports/resilience/tolerance-changes.ts'
 import { offsetToPosition } from '../../core/source/line-index.ts'
 import { mapCoveragePaths } from '../../core/source/not-analyzed.ts'
 import type { Span } from '../../core/source/span.ts'

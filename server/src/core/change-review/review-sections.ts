@@ -11,7 +11,7 @@ import { unique } from '../collections/lists.ts'
 import { formatHelp } from '../findings/finding.ts'
 import { getClusterLabel } from '../model/cluster/cluster.ts'
 import { formatClusters } from '../plans/output/name-lists.ts'
-import { describeToleranceByCause } from '../reports/tolerance-changes.ts'
+import { describeToleranceByCause } from '../reports/resilience/tolerance-changes.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import {
   type ChangeGroup,

@@ -6,7 +6,7 @@
 import { groupBy } from '../collections/group-by.ts'
 import type { Finding } from '../findings/finding.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { type Line, listChecks } from '../reports/first-start-checklist.ts'
+import { type Line, listChecks } from '../reports/nodes/first-start-checklist.ts'
 import { listClusterFaults } from '../simulation/verdict/cluster-faults.ts'
 import { blameFault, offerSuppression } from '../simulation/wording/fault-messages.ts'
 import { redactMessage } from '../source/redact-secrets.ts'

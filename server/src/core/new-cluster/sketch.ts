@@ -1,7 +1,7 @@
 /** A sketch: the files that `foretell new --network none` would write, kept in memory to try a design. */
 
 import { ok, type Result } from '../control-flow/result.ts'
-import type { ScenarioRequest } from '../reports/select-scenarios.ts'
+import type { ScenarioRequest } from '../reports/scenarios/select-scenarios.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { generateConfiguration } from './configuration.ts'
 import { isSystemKeyspaceName, resolveDesign } from './design.ts'

@@ -1,5 +1,5 @@
 /** Handler for `foretell/initialConfig`, which returns what `foretell init` prints for one workspace folder. */
-import { generateInitialForetellYaml } from '../../core/reports/initial-foretell-yaml.ts'
+import { generateInitialForetellYaml } from '../../core/reports/nodes/initial-foretell-yaml.ts'
 import { dirName, isInFolder } from '../../core/source/source-file.ts'
 import type { InitialConfigResponse } from '../protocol/custom-requests.ts'
 import { uriToPath } from '../protocol/uri-paths.ts'

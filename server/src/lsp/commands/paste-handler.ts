@@ -5,7 +5,7 @@
 
 import { explainText } from '../../core/reports/diagnosis/diagnosis-document.ts'
 import { renderMarkdown } from '../../core/reports/document.ts'
-import { selectScenarios } from '../../core/reports/select-scenarios.ts'
+import { selectScenarios } from '../../core/reports/scenarios/select-scenarios.ts'
 import type { Span } from '../../core/source/span.ts'
 import { addPastedOutput } from '../../core/workspace/pasted-output.ts'
 import { viewWorkspace } from '../files/loose-files.ts'

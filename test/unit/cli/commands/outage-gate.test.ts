@@ -1,6 +1,6 @@
 /** `simulate --fail-on-outage` passes only when the input proves that requests succeed. */
 import { describe, expect, test } from 'vitest'
-import type { FailureReport } from '../../../../server/src/core/reports/failure-report.ts'
+import type { FailureReport } from '../../../../server/src/core/reports/failure/failure-report.ts'
 import {
   createRunningNodes,
   formatSettingsTable,

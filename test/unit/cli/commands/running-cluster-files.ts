@@ -1,6 +1,6 @@
 /** Builds workspaces with saved output, and runs commands on them. */
-import type { FailureReport } from '../../../../server/src/core/reports/failure-report.ts'
-import type { NodesReport } from '../../../../server/src/core/reports/nodes-report.ts'
+import type { FailureReport } from '../../../../server/src/core/reports/failure/failure-report.ts'
+import type { NodesReport } from '../../../../server/src/core/reports/nodes/nodes-report.ts'
 import { createWorkspace } from '../../../../server/src/core/workspace/workspace.ts'
 import {
   createRunningNodes,

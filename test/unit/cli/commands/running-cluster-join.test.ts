@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import type { CheckReport } from '../../../../server/src/cli/formats/print-json.ts'
 import { listFixes } from '../../../../server/src/core/findings/finding.ts'
-import type { NodesReport } from '../../../../server/src/core/reports/nodes-report.ts'
+import type { NodesReport } from '../../../../server/src/core/reports/nodes/nodes-report.ts'
 import {
   createRunningNodes,
   formatDescribeCluster,

@@ -1,8 +1,11 @@
 /** What the commands simulate from saved output. */
 import { describe, expect, test } from 'vitest'
 import type { CheckReport } from '../../../../server/src/cli/formats/print-json.ts'
-import { buildFailureReport } from '../../../../server/src/core/reports/failure-report.ts'
-import { buildResilienceReport, type ResilienceReport } from '../../../../server/src/core/reports/resilience-report.ts'
+import { buildFailureReport } from '../../../../server/src/core/reports/failure/failure-report.ts'
+import {
+  buildResilienceReport,
+  type ResilienceReport,
+} from '../../../../server/src/core/reports/resilience/resilience-report.ts'
 import {
   createRunningNodes,
   formatDescribeCluster,

@@ -5,7 +5,7 @@
 
 import { afterEach, expect, test } from 'vitest'
 import { err, ok } from '../../../../server/src/core/control-flow/result.ts'
-import type { ClusterMap } from '../../../../server/src/core/reports/cluster-map.ts'
+import type { ClusterMap } from '../../../../server/src/core/reports/map/cluster-map.ts'
 import type { WhatIfEditorResponse } from '../../../../server/src/lsp/commands/what-if-handler.ts'
 import {
   type ClusterMapsResponse,

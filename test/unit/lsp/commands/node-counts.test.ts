@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { runToCompletion } from '../../../../server/src/core/control-flow/task.ts'
-import { buildClusterMaps } from '../../../../server/src/core/reports/cluster-map.ts'
-import { listMapNodes } from '../../../../server/src/core/reports/map-nodes.ts'
+import { buildClusterMaps } from '../../../../server/src/core/reports/map/cluster-map.ts'
+import { listMapNodes } from '../../../../server/src/core/reports/map/map-nodes.ts'
 import { buildClusterTree } from '../../../../server/src/lsp/commands/cluster-tree-handler.ts'
 import { computeWorkspaceStatus } from '../../../../server/src/lsp/commands/simulate-handler.ts'
 import type { ClusterTreeNode } from '../../../../server/src/lsp/protocol/custom-requests.ts'

@@ -2,7 +2,7 @@
 
 import { afterEach, expect, test } from 'vitest'
 import type { CodeLens } from 'vscode-languageserver'
-import { listMapNodes } from '../../../../server/src/core/reports/map-nodes.ts'
+import { listMapNodes } from '../../../../server/src/core/reports/map/map-nodes.ts'
 import type { WhatIfResponse } from '../../../../server/src/core/reports/what-if/ask-what-if.ts'
 import {
   type ClusterMapsResponse,

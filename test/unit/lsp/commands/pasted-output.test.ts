@@ -2,7 +2,7 @@
 
 import { afterEach, describe, expect, test } from 'vitest'
 import type { CodeAction, CodeLens } from 'vscode-languageserver'
-import type { FailureReport } from '../../../../server/src/core/reports/failure-report.ts'
+import type { FailureReport } from '../../../../server/src/core/reports/failure/failure-report.ts'
 import type {
   ClusterMapsResponse,
   ClusterTreeResponse,

@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, test } from 'vitest'
-import { buildFailureReport, type FailureRequest } from '../../../../server/src/core/reports/failure-report.ts'
+import { buildFailureReport, type FailureRequest } from '../../../../server/src/core/reports/failure/failure-report.ts'
 import { buildSnapshot } from '../../../support/check.ts'
 import { parseFixture } from '../../../support/fixture.ts'
 import { unwrap } from '../../../support/unwrap.ts'

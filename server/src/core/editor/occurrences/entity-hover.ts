@@ -12,7 +12,7 @@ import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import type { AddressEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { describeNodeLocation } from '../../reports/failure-target-list.ts'
+import { describeNodeLocation } from '../../reports/scenarios/failure-target-list.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { NameOccurrence } from './occurrences.ts'
 

@@ -21,7 +21,7 @@ import {
 import { findUncoveredAddresses, formatInterfaceName, getTunnelOuterIpVersion } from '../../model/mesh/mesh-queries.ts'
 import { listPossiblePlaceholders } from '../../model/mesh/placeholders.ts'
 import { doPresharedKeysMatch, formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
-import { describeNodeLocation } from '../../reports/failure-target-list.ts'
+import { describeNodeLocation } from '../../reports/scenarios/failure-target-list.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { ParsedWireGuard, WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'

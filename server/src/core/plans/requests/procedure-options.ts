@@ -3,7 +3,7 @@
 import { pluralize } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
-import { describeNodeLocation } from '../../reports/failure-target-list.ts'
+import { describeNodeLocation } from '../../reports/scenarios/failure-target-list.ts'
 import type { OptionChoice, ValueOption } from '../procedure.ts'
 
 /** Creates an option that selects a node. Nodes that saved output shows as down are listed first if `isDead` is set. */

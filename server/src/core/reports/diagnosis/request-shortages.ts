@@ -21,7 +21,7 @@ import type { ExpectedRequest } from '../../simulation/requests/workload-request
 import { buildScenario } from '../../simulation/scenario/scenario.ts'
 import { assessRequests, prepareAssessment, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { selectByReplication } from '../select-by-replication.ts'
+import { selectByReplication } from '../scenarios/select-by-replication.ts'
 import { listRequestCandidates, type RequestCandidate, raiseByPending } from './request-candidates.ts'
 
 export interface Shortage extends RequestCandidate {

@@ -16,7 +16,7 @@ import { formatOutage } from '../../simulation/wording/situation.ts'
 import { summaryLineStatuses } from '../../simulation/wording/summary-lines.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { buildReportListBlock, buildStatusLinesBlock, type ReportBlock } from '../document.ts'
-import { type FaultsField, reportMeshFaults } from '../reported-faults.ts'
+import { type FaultsField, reportMeshFaults } from '../failure/reported-faults.ts'
 import {
   describeContactProblem,
   describeCoveredAddresses,

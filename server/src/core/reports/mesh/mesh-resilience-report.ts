@@ -8,7 +8,7 @@ import { listSinglePointsOfFailure, type SinglePointOfFailure } from '../../simu
 import { summaryLineStatuses } from '../../simulation/wording/summary-lines.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { buildReportListBlock, type ReportBlock } from '../document.ts'
-import { type FaultsField, reportMeshFaults } from '../reported-faults.ts'
+import { type FaultsField, reportMeshFaults } from '../failure/reported-faults.ts'
 import { buildMeshStatusLines } from './mesh-failure-report.ts'
 import {
   describeCoveredAddresses,

@@ -4,7 +4,7 @@ import { formatUnknownName } from '../../help/unknown-name.ts'
 import { listStandaloneMeshes, type StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
 import { getMeshTunnels } from '../../simulation/mesh/mesh-failure.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { ScenarioRequest } from '../select-scenarios.ts'
+import type { ScenarioRequest } from '../scenarios/select-scenarios.ts'
 
 /** `cluster` also selects a mesh. The other options are about Cassandra, so they select none. */
 export function selectMeshes(snapshot: Snapshot, request: ScenarioRequest): readonly StandaloneMesh[] {

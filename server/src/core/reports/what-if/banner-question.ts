@@ -6,7 +6,7 @@ import { isAssumedDatacenter, listSingleLostNodes } from '../../simulation/asses
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
 import { describeWorstProblem, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import { findVerdictTopic } from '../../simulation/wording/verdict-text.ts'
-import type { FailureTextReportData } from '../failure-report.ts'
+import type { FailureTextReportData } from '../failure/failure-report.ts'
 import type { Phrase } from './banner.ts'
 
 const askAbout = (phrase: Phrase): readonly Phrase[] => [

@@ -10,9 +10,9 @@ import { canWork, isAssumedToSwitch, type RequestResult } from '../../simulation
 import { listApplications } from '../../simulation/verdict/moved-traffic.ts'
 import { summarizeUnmetDependency } from '../../simulation/wording/dependency-messages.ts'
 import { describeTrafficMove, getVerdictStatus, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
-import { formatClientName } from '../cluster-map.ts'
-import { formatResult } from '../outcome-tables.ts'
-import { formatLevelLabel } from '../table-selection.ts'
+import { formatResult } from '../failure/outcome-tables.ts'
+import { formatLevelLabel } from '../failure/table-selection.ts'
+import { formatClientName } from '../map/cluster-map.ts'
 
 export interface ClientAnswer {
   readonly datacenter: string

@@ -17,7 +17,7 @@ import { describeDoubts } from '../../simulation/wording/doubt-messages.ts'
 import { toTargetUnit } from '../../simulation/wording/situation.ts'
 import { describeWorstProblem, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import { describeWeakestPoint } from '../../simulation/wording/weakest-point.ts'
-import type { ClusterFailureReport, FailureTextReportData } from '../failure-report.ts'
+import type { ClusterFailureReport, FailureTextReportData } from '../failure/failure-report.ts'
 import type { Remark } from './banner.ts'
 
 /** `open` is set if the panel's verdict is unknown. */

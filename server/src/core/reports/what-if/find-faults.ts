@@ -20,7 +20,7 @@ import { listRouters } from '../../simulation/mesh/routers.ts'
 import { listMeshFaults } from '../../simulation/verdict/cluster-faults.ts'
 import { getSpanKey, type Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { type BrokenTunnel, listBrokenClusterTunnels, listBrokenMeshTunnels } from '../broken-tunnels.ts'
+import { type BrokenTunnel, listBrokenClusterTunnels, listBrokenMeshTunnels } from '../map/broken-tunnels.ts'
 
 export interface MarkedFault {
   /** The cause, with its consequences folded as in `check`. */

@@ -34,10 +34,10 @@ import { describeUnmetDependency } from '../../simulation/wording/dependency-mes
 import { countPlacedReplicas } from '../../simulation/wording/failure-reason.ts'
 import { getVerdictStatus, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
-import type { ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
-import type { CellResult } from '../outcome-tables.ts'
-import { countSilentReplicas, createCellJudge } from '../outcome-tables.ts'
-import { formatLevelLabel } from '../table-selection.ts'
+import type { ComparedOutcome, FailureTextReportData } from '../failure/failure-report.ts'
+import type { CellResult } from '../failure/outcome-tables.ts'
+import { countSilentReplicas, createCellJudge } from '../failure/outcome-tables.ts'
+import { formatLevelLabel } from '../failure/table-selection.ts'
 import {
   type ClientAnswer,
   describeRequestResult,

@@ -11,7 +11,7 @@ import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Remedy } from '../../remedies/describe-remedy.ts'
 import { describeConditionsAndCost } from '../../remedies/finding-remedies.ts'
 import { type Factors, findFactors } from '../../remedies/remedy-change.ts'
-import { measureDatacenter } from '../cluster-map.ts'
+import { measureDatacenter } from '../map/cluster-map.ts'
 import type { OfferedRemedy, WhatIfAnswer } from './what-if-answer.ts'
 import type { RemedyControl } from './what-if-question.ts'
 

@@ -1,8 +1,8 @@
 /** Completes a question, and finds its parts in the answer. The panel's hosts share this file, so it imports little. */
 
 import { formatDuration } from '../../format/duration.ts'
-import type { ClusterMap } from '../cluster-map.ts'
-import { listMapNodes } from '../map-nodes.ts'
+import type { ClusterMap } from '../map/cluster-map.ts'
+import { listMapNodes } from '../map/map-nodes.ts'
 import { carryFailure, keepExistingTargets } from './carry-failure.ts'
 import type { TimelinePhase } from './timeline-phases.ts'
 import type { WhatIfAnswer } from './what-if-answer.ts'

@@ -8,9 +8,9 @@ import { listApplications } from '../../simulation/verdict/moved-traffic.ts'
 import { nameKeyspaces } from '../../simulation/wording/request-names.ts'
 import { type SummarizedResult, summarizeWorkloads } from '../../simulation/wording/summary-lines.ts'
 import { baseName } from '../../source/source-file.ts'
-import { formatClientName } from '../cluster-map.ts'
-import type { FailingStatement } from '../failing-statements.ts'
-import type { FailureTextReportData } from '../failure-report.ts'
+import type { FailingStatement } from '../failure/failing-statements.ts'
+import type { FailureTextReportData } from '../failure/failure-report.ts'
+import { formatClientName } from '../map/cluster-map.ts'
 
 export interface ServiceAnswer {
   /** The application. Requests that no known application sends are named after their keyspaces. */

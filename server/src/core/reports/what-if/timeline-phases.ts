@@ -19,7 +19,7 @@ import {
 } from '../../simulation/recovery/recovery-advice.ts'
 import { describeCrash } from '../../simulation/recovery/repair-need.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
-import type { FailureTextReportData } from '../failure-report.ts'
+import type { FailureTextReportData } from '../failure/failure-report.ts'
 import {
   adviseAfterGrace,
   adviseOnHints,

@@ -5,7 +5,7 @@ import { unique } from '../../collections/lists.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { canSimulate } from '../../model/cluster/complete-cluster.ts'
 import { buildScenario, type Scenario } from '../../simulation/scenario/scenario.ts'
-import { measureDatacenter } from '../cluster-map.ts'
+import { measureDatacenter } from '../map/cluster-map.ts'
 import { getKeyspaceSettings, type KeyspaceSettings } from './keyspace-settings.ts'
 import type { TrialControl } from './what-if-question.ts'
 

@@ -7,7 +7,7 @@ import { err, ok, type Result } from '../../control-flow/result.ts'
 import { parseConfigDuration } from '../../project-config/foretell-yaml-values.ts'
 import { failureTargetNouns } from '../../simulation/scenario/failure-targets.ts'
 import { splitList } from '../../strings/split-list.ts'
-import type { FailureTarget } from '../failure-target-list.ts'
+import type { FailureTarget } from '../scenarios/failure-target-list.ts'
 
 export interface TypedText {
   /** The clusters that the text starts with, or else all. */
