@@ -12,7 +12,7 @@ const rows = section.split('\n').filter(line => line.startsWith('| `'))
 const listColumn = (index: number) => rows.flatMap(row => listMatches(row.split('|')[index]!, /`([\w-]+)`/g))
 
 test('the table starts with the phases of finalizeFindings, in their order', () => {
-  const source = read('workspace/finalize-findings.ts')
+  const source = read('workspace/checks/finalize-findings.ts')
   const body = source.split('export function finalizeFindings')[1]!.split('const getFaults')[0]!
   const own = listMatches(source, /^function (\w+)/gm)
   // In one line, the inner call runs first.

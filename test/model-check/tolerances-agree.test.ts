@@ -12,7 +12,7 @@ import { buildFailureReport } from '../../server/src/core/reports/failure/failur
 import { buildResilienceReport } from '../../server/src/core/reports/resilience/resilience-report.ts'
 import { computeSingleFailureTolerance } from '../../server/src/core/simulation/tolerance/keyspace-survival.ts'
 import { getRestartPlan } from '../../server/src/core/simulation/verdict/restart-plan.ts'
-import { runClusterRules, runKeyspaceRules } from '../../server/src/core/workspace/check-subjects.ts'
+import { runClusterRules, runKeyspaceRules } from '../../server/src/core/workspace/checks/check-subjects.ts'
 import { findKeyspaceLens, toleratesNode } from '../support/keyspace-lens.ts'
 import { shareOfRuns, sparse } from '../support/test-size.ts'
 import { unwrap } from '../support/unwrap.ts'

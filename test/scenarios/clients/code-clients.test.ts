@@ -6,7 +6,7 @@ import { buildFailureReport } from '../../../server/src/core/reports/failure/fai
 import { getLineText } from '../../../server/src/core/source/line-index.ts'
 import { isIrrelevantFile } from '../../../server/src/core/syntax/file-kind.ts'
 import { isEvidenceOfClusterOrMesh } from '../../../server/src/core/syntax/workspace-evidence.ts'
-import { redactQuotedLine } from '../../../server/src/core/workspace/quoted-lines.ts'
+import { redactQuotedLine } from '../../../server/src/core/workspace/quoting/quoted-lines.ts'
 import { checkFix } from '../../support/check.ts'
 import { getCodeLenses } from '../../support/code-lenses.ts'
 import { unwrap } from '../../support/unwrap.ts'

@@ -1,7 +1,7 @@
 /** Tests which queries in source code are checked against their tables, and how the others are counted. */
 
 import { describe, expect, test } from 'vitest'
-import { redactQuotedLine } from '../../../server/src/core/workspace/quoted-lines.ts'
+import { redactQuotedLine } from '../../../server/src/core/workspace/quoting/quoted-lines.ts'
 import { go, java, node, python, springData } from './client-fixtures.ts'
 import { check, file, schema } from './query-fixtures.ts'
 

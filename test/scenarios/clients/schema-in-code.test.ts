@@ -1,7 +1,7 @@
 /** Tests the schema statements of programs: their own mistakes, and the tables that they give to queries. */
 
 import { describe, expect, test } from 'vitest'
-import { redactQuotedLine } from '../../../server/src/core/workspace/quoted-lines.ts'
+import { redactQuotedLine } from '../../../server/src/core/workspace/quoting/quoted-lines.ts'
 import { go, java, python } from './client-fixtures.ts'
 import { check, file } from './query-fixtures.ts'
 

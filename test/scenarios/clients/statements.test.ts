@@ -7,7 +7,7 @@ import { renderFailureMarkdown } from '../../../server/src/core/reports/failure/
 import { buildFailureReport } from '../../../server/src/core/reports/failure/failure-report.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { isIrrelevantFile } from '../../../server/src/core/syntax/file-kind.ts'
-import { redactQuotedLine } from '../../../server/src/core/workspace/quoted-lines.ts'
+import { redactQuotedLine } from '../../../server/src/core/workspace/quoting/quoted-lines.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { unwrap } from '../../support/unwrap.ts'
 import {

@@ -1,6 +1,6 @@
 /** Tests the answers to someone on call, who has saved output and perhaps an error. */
 import { describe, expect, test } from 'vitest'
-import { listUnreadBundleParts } from '../../../server/src/core/workspace/diagnostics-bundles.ts'
+import { listUnreadBundleParts } from '../../../server/src/core/workspace/files/diagnostics-bundles.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { createRunningNodes, formatDescribeCluster, formatRing, formatStatus } from '../../support/saved-outputs.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'

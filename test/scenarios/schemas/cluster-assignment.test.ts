@@ -1,6 +1,6 @@
 /** Tests which clusters a schema applies to in a workspace with several clusters. */
 import { expect, test } from 'vitest'
-import { compareRevisions } from '../../../server/src/core/workspace/compare-revisions.ts'
+import { compareRevisions } from '../../../server/src/core/workspace/revisions/compare-revisions.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'
 import {
   analyze,

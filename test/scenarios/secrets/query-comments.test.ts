@@ -1,7 +1,7 @@
 /** A comment in a query may hold a secret, but a suppression comment must stay readable in its own finding. */
 
 import { expect, test } from 'vitest'
-import { redactQuotedLine } from '../../../server/src/core/workspace/quoted-lines.ts'
+import { redactQuotedLine } from '../../../server/src/core/workspace/quoting/quoted-lines.ts'
 
 const lines = [
   'INSERT INTO shop.users (id, password)',

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { getReleaseOrder, type ReleaseConflict } from '../../../server/src/core/changes/schema/release-order.ts'
 import { getLineNumber } from '../../../server/src/core/rules/shared/line-edits.ts'
-import { compareSnapshots } from '../../../server/src/core/workspace/compare-revisions.ts'
+import { compareSnapshots } from '../../../server/src/core/workspace/revisions/compare-revisions.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { baseSchema, writeCode, writeEntity, writeRepository } from './release-fixtures.ts'

@@ -3,7 +3,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js'
 import { expect, test } from 'vitest'
 import { createForetellJsonSchema } from '../../../server/src/core/project-config/foretell-yaml-schema.ts'
 import { listOmittedConfigParts } from '../../../server/src/core/project-config/omitted-config-parts.ts'
-import { loadProjectConfig } from '../../../server/src/core/workspace/project-config-file.ts'
+import { loadProjectConfig } from '../../../server/src/core/workspace/files/project-config-file.ts'
 
 const load = (text: string) => loadProjectConfig({ path: 'foretell.yaml', text })
 const listProblems = (text: string) =>

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { formatMessage, listFixes } from '../../../server/src/core/findings/finding.ts'
 import { buildFailureReport } from '../../../server/src/core/reports/failure/failure-report.ts'
 import { buildResilienceReport } from '../../../server/src/core/reports/resilience/resilience-report.ts'
-import { compareRevisions } from '../../../server/src/core/workspace/compare-revisions.ts'
+import { compareRevisions } from '../../../server/src/core/workspace/revisions/compare-revisions.ts'
 import {
   analyzeFiles,
   applyFirstFix,

@@ -6,7 +6,7 @@
 import { describe, expect, test } from 'vitest'
 import { expandOccurrences } from '../../../server/src/core/findings/finding.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
-import { compareByLocation } from '../../../server/src/core/workspace/finding-order.ts'
+import { compareByLocation } from '../../../server/src/core/workspace/checks/finding-order.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { describeCorpus, describeFixturesAndCorpus } from '../../support/corpus-suites.ts'
 import { fixtures } from '../../support/read-corpus.ts'

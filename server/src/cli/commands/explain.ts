@@ -10,7 +10,7 @@ import { selectScenarios } from '../../core/reports/scenarios/select-scenarios.t
 import { inputLimits } from '../../core/source/limits.ts'
 import { baseName, pastedFileName } from '../../core/source/source-file.ts'
 import { findClosestName } from '../../core/strings/closest-name.ts'
-import { findPastedState } from '../../core/workspace/pasted-output.ts'
+import { findPastedState } from '../../core/workspace/saved-output/pasted-output.ts'
 import { createWorkspace } from '../../core/workspace/workspace.ts'
 import { parseCliArguments } from '../arguments/arguments.ts'
 import { UsageError } from '../arguments/usage.ts'

@@ -13,7 +13,7 @@ import { containsSecret, redactLineInContext } from '../../core/source/redact-se
 import type { SourceFile } from '../../core/source/source-file.ts'
 import { createSpan } from '../../core/source/span.ts'
 import type { FixedFileChange } from '../../core/workspace/mending/mend-cluster.ts'
-import { mayHoldUnrecognizedSecret, writesHiddenValue } from '../../core/workspace/quoted-lines.ts'
+import { mayHoldUnrecognizedSecret, writesHiddenValue } from '../../core/workspace/quoting/quoted-lines.ts'
 import { publicKeyLinePattern } from './print-json.ts'
 
 const contextLines = 3

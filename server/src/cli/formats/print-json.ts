@@ -17,7 +17,7 @@ import { type Coverage, mapCoveragePaths } from '../../core/source/not-analyzed.
 import { toOneBasedRange } from '../../core/source/one-based-range.ts'
 import { redactLine } from '../../core/source/redact-secrets.ts'
 import type { Span } from '../../core/source/span.ts'
-import { writesHiddenValue } from '../../core/workspace/quoted-lines.ts'
+import { writesHiddenValue } from '../../core/workspace/quoting/quoted-lines.ts'
 
 export interface CheckSummary {
   /** The number of files that were analyzed. */

@@ -1,6 +1,6 @@
 /** Writes a report to standard output or to a file, and keeps any output file from replacing an input. */
 import { isWellKnownConfigName } from '../../core/syntax/file-kind.ts'
-import { listReferencedPaths } from '../../core/workspace/project-config-file.ts'
+import { listReferencedPaths } from '../../core/workspace/files/project-config-file.ts'
 import { UsageError } from '../arguments/usage.ts'
 import type { CliHost } from '../host.ts'
 import type { ReadWorkspace } from '../input/read-workspace.ts'

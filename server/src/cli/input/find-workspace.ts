@@ -9,7 +9,7 @@ import {
   listAncestorFolders,
   type SourceFile,
 } from '../../core/source/source-file.ts'
-import { isExcludedByConfig, loadProjectConfig } from '../../core/workspace/project-config-file.ts'
+import { isExcludedByConfig, loadProjectConfig } from '../../core/workspace/files/project-config-file.ts'
 import { UsageError } from '../arguments/usage.ts'
 import type { CliHost } from '../host.ts'
 import { readReferencedFile } from './referenced-files.ts'

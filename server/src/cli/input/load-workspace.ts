@@ -9,8 +9,8 @@ import { escapeControlCharacters } from '../../core/format/escape.ts'
 import type { Cluster } from '../../core/model/cluster/cluster.ts'
 import { isClusterCalled } from '../../core/model/cluster/cluster.ts'
 import { isInFolder } from '../../core/source/source-file.ts'
+import { listDeploymentErrorFindings, listLimitFindings } from '../../core/workspace/checks/internal-error-findings.ts'
 import { stateUndeployed } from '../../core/workspace/first-start/undeployed-scope.ts'
-import { listDeploymentErrorFindings, listLimitFindings } from '../../core/workspace/internal-error-findings.ts'
 import { describeRefusal } from '../../core/workspace/mending/describe-mending.ts'
 import { listMendableClusters } from '../../core/workspace/mending/mending-scope.ts'
 import {
@@ -18,7 +18,7 @@ import {
   joinsNodeFiles,
   listCapturedClusters,
   settleByCaptures,
-} from '../../core/workspace/named-captures.ts'
+} from '../../core/workspace/saved-output/named-captures.ts'
 import {
   hasInputIn,
   holdsWholeClusters,

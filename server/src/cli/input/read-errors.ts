@@ -1,6 +1,6 @@
 /** Tells the user about the paths that could not be read, and decides whether the result is incomplete. */
 import { escapeControlCharacters } from '../../core/format/escape.ts'
-import { createContainerDataTest } from '../../core/workspace/container-data.ts'
+import { createContainerDataTest } from '../../core/workspace/files/container-data.ts'
 import { UsageError } from '../arguments/usage.ts'
 import type { CliHost, FileAccessError, ReadPathsResult } from '../host.ts'
 

@@ -14,10 +14,10 @@ import {
   withText,
 } from '../../core/source/source-file.ts'
 import { collectNamedFiles } from '../../core/syntax/named-files.ts'
-import { listUnreadBundleParts } from '../../core/workspace/diagnostics-bundles.ts'
-import { isExcludedByConfig, loadProjectConfig } from '../../core/workspace/project-config-file.ts'
+import { listUnreadBundleParts } from '../../core/workspace/files/diagnostics-bundles.ts'
+import { isExcludedByConfig, loadProjectConfig } from '../../core/workspace/files/project-config-file.ts'
+import { listUnreadCaptures, readIgnoredNeighbors } from '../../core/workspace/saved-output/unread-captures.ts'
 import type { Snapshot } from '../../core/workspace/snapshot.ts'
-import { listUnreadCaptures, readIgnoredNeighbors } from '../../core/workspace/unread-captures.ts'
 import { createWorkspace, type Workspace, type WorkspaceChange } from '../../core/workspace/workspace.ts'
 import type { WorkspaceOptions } from '../../core/workspace/workspace-options.ts'
 import { parseCassandraVersionOption } from '../arguments/arguments.ts'

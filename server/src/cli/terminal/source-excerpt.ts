@@ -3,7 +3,11 @@
 import { getLineStarts, getLineText, offsetToPosition } from '../../core/source/line-index.ts'
 import { redactLine } from '../../core/source/redact-secrets.ts'
 import type { Span } from '../../core/source/span.ts'
-import { type LineRange, mayHoldUnrecognizedSecret, redactQuotedLine } from '../../core/workspace/quoted-lines.ts'
+import {
+  type LineRange,
+  mayHoldUnrecognizedSecret,
+  redactQuotedLine,
+} from '../../core/workspace/quoting/quoted-lines.ts'
 import { getTextWidth, replaceControlCharacters, type TerminalPainter } from './terminal-text.ts'
 
 const maxLineLength = 20_000

@@ -16,7 +16,7 @@ import { getOriginPath } from '../source/rendered-file.ts'
 import { createSpan, getSpanText, type Span } from '../source/span.ts'
 import { looksLikeKey } from '../strings/key-like.ts'
 import type { WireGuardSetting } from '../syntax/wireguard/syntax-tree.ts'
-import { listPlaceholders } from '../workspace/placeholders.ts'
+import { listPlaceholders } from '../workspace/files/placeholders.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 /** A preshared key has no field, because it is a secret, and its placeholder stands for another key in each tunnel. */

@@ -15,7 +15,7 @@ import { isStrayRequest, type KeyspaceRequest } from '../simulation/requests/wor
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { asGiven } from '../simulation/scenario/prepare-cluster.ts'
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
-import { runClusterRule, runClusterRulesOfGroups, runMeshRules } from '../workspace/check-subjects.ts'
+import { runClusterRule, runClusterRulesOfGroups, runMeshRules } from '../workspace/checks/check-subjects.ts'
 import type { Goal } from './goals.ts'
 import { listFindings } from './side-effects.ts'
 

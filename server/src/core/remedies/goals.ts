@@ -25,7 +25,7 @@ import { asGiven, prepareCluster } from '../simulation/scenario/prepare-cluster.
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
 import type { ToleranceOptions } from '../simulation/tolerance/tolerance.ts'
 import type { Span } from '../source/span.ts'
-import { runKeyspaceRule } from '../workspace/check-subjects.ts'
+import { runKeyspaceRule } from '../workspace/checks/check-subjects.ts'
 import type { LayoutMove } from './layout-candidates.ts'
 import type { ChangeTarget } from './remedy-change.ts'
 import { createCandidateTest, createRotatingSearch, getCluster, mayFail } from './request-checks.ts'

@@ -19,7 +19,7 @@ import { type KeyspaceRequest, listKeyspaceRequests } from '../simulation/reques
 import { asGiven } from '../simulation/scenario/prepare-cluster.ts'
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
 import { findStrongReadGap, listStaleReads } from '../simulation/verdict/stale-reads.ts'
-import { runClusterRulesOfGroups, runKeyspaceRules } from '../workspace/check-subjects.ts'
+import { runClusterRulesOfGroups, runKeyspaceRules } from '../workspace/checks/check-subjects.ts'
 import type { Goal } from './goals.ts'
 import { applyChange, findFactors, listLevelChanges, type RemedyChange } from './remedy-change.ts'
 import { mayFail } from './request-checks.ts'

@@ -9,7 +9,7 @@ import { expandMarkedOccurrences, type Finding, type FindingAtOccurrence } from 
 import { addConsequences, foldConsequences } from '../../core/findings/views/consequences.ts'
 import { offsetToPosition } from '../../core/source/line-index.ts'
 import type { Span } from '../../core/source/span.ts'
-import { compareByLocation } from '../../core/workspace/finding-order.ts'
+import { compareByLocation } from '../../core/workspace/checks/finding-order.ts'
 import { getUnderlinedSpan, toDiagnostic, type UriResolver } from '../protocol/to-lsp.ts'
 import type { LanguageServerSession } from '../session/session-state.ts'
 import { foldChoice } from './choices.ts'

@@ -1,7 +1,7 @@
 /** Reads files from the host into the session's workspace. */
 import { isSchemaCandidate } from '../../core/syntax/file-kind.ts'
 import { isTableUser, listSearchedTables } from '../../core/syntax/table-users.ts'
-import { isDeploymentCandidate, mayDeployFiles } from '../../core/workspace/early-findings.ts'
+import { isDeploymentCandidate, mayDeployFiles } from '../../core/workspace/editing/early-findings.ts'
 import { isNonSchemaCandidate } from '../../core/workspace/workspace.ts'
 import type { FileText } from '../host.ts'
 import {

@@ -8,7 +8,11 @@ import { memoize } from '../../core/cache/memoize.ts'
 import type { KnownPart } from '../../core/editor/hover.ts'
 import type { FindingAtOccurrence } from '../../core/findings/finding.ts'
 import type { SourceFile } from '../../core/source/source-file.ts'
-import { listEarlyFindings, listProjectConfigPaths, takeEarlySnapshot } from '../../core/workspace/early-findings.ts'
+import {
+  listEarlyFindings,
+  listProjectConfigPaths,
+  takeEarlySnapshot,
+} from '../../core/workspace/editing/early-findings.ts'
 import type { Snapshot } from '../../core/workspace/snapshot.ts'
 import { toDiagnostics } from '../diagnostics/diagnostics.ts'
 import { resolveFile } from '../files/workspace-files.ts'

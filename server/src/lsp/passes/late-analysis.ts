@@ -7,7 +7,7 @@
 
 import type { RequestMessage } from 'vscode-languageserver'
 import type { Task } from '../../core/control-flow/task.ts'
-import { estimateAnalysisSize } from '../../core/workspace/analysis-size.ts'
+import { estimateAnalysisSize } from '../../core/workspace/editing/analysis-size.ts'
 import type { Snapshot } from '../../core/workspace/snapshot.ts'
 import { applyEditCommand } from '../protocol/client-fallbacks.ts'
 import { findJsonStringProperty, isRecord } from '../protocol/from-lsp.ts'

@@ -6,7 +6,7 @@ import { CodeActionKind, CodeActionTriggerKind, type RequestMessage } from 'vsco
 import { mayEditOnMove } from '../../core/editor/rename/moved-files.ts'
 import { isInFolder, type SourceFile } from '../../core/source/source-file.ts'
 import { parseFile } from '../../core/syntax/file-kind.ts'
-import { listProjectConfigPaths } from '../../core/workspace/early-findings.ts'
+import { listProjectConfigPaths } from '../../core/workspace/editing/early-findings.ts'
 import { listConfigurationPaths } from '../../core/workspace/snapshot.ts'
 import { isRequestedKind, offeredActionKinds } from '../features/code-actions.ts'
 import { compareWithDisk, compareWithDiskIfCheap } from '../files/follow-disk.ts'

@@ -3,7 +3,7 @@
  * result is needed.
  */
 import { baseName, pastedFileName } from '../../core/source/source-file.ts'
-import type { LastGoodAnalysis } from '../../core/workspace/last-good-files.ts'
+import type { LastGoodAnalysis } from '../../core/workspace/editing/last-good-files.ts'
 import type { Snapshot } from '../../core/workspace/snapshot.ts'
 import type { Workspace } from '../../core/workspace/workspace.ts'
 import type { WorkspaceOptions } from '../../core/workspace/workspace-options.ts'

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, expect, test, vi } from 'vitest'
 import { getRepositoryUrl, getRuleDocsPath } from '../../../../server/src/core/help/documentation-url.ts'
 import { allRules } from '../../../../server/src/core/rules/all-rules.ts'
-import { internalErrorRuleId } from '../../../../server/src/core/workspace/internal-error-findings.ts'
+import { internalErrorRuleId } from '../../../../server/src/core/workspace/checks/internal-error-findings.ts'
 import { runCommand } from '../run-command.ts'
 
 const setRepository = (repository: string) => vi.stubGlobal('PACKAGE_REPOSITORY', repository)

@@ -9,7 +9,7 @@ import { buildPlanPage, type PlanLine } from '../../../../server/src/core/plans/
 import type { Plan } from '../../../../server/src/core/plans/plan.ts'
 import type { PlanClusterState } from '../../../../server/src/core/plans/procedure.ts'
 import { parsePlanRequest } from '../../../../server/src/core/plans/requests/plan-request.ts'
-import { compareRevisions } from '../../../../server/src/core/workspace/compare-revisions.ts'
+import { compareRevisions } from '../../../../server/src/core/workspace/revisions/compare-revisions.ts'
 import { unwrap } from '../../../support/unwrap.ts'
 import { deployedSamples } from '../deployed/deployed-cases.ts'
 import { createClusterState, loadTwoDatacenters, readSampleFiles, requestPlan, requirePlan } from '../plan-fixtures.ts'

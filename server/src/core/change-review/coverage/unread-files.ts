@@ -3,7 +3,7 @@
 import { isOutsideRoot } from '../../source/source-file.ts'
 import { compareAscending } from '../../strings/compare-strings.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
-import { isExcludedByConfig, listReferencedPaths } from '../../workspace/project-config-file.ts'
+import { isExcludedByConfig, listReferencedPaths } from '../../workspace/files/project-config-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { mentionsSubject } from './unrelated-edits.ts'
 

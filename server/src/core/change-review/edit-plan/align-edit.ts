@@ -6,7 +6,7 @@
 import { followCluster } from '../../changes/match-clusters.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { findRecoveryStep, type Plan } from '../../plans/plan.ts'
-import { copyLineEnds, copySavedOutput } from '../../workspace/align-revisions.ts'
+import { copyLineEnds, copySavedOutput } from '../../workspace/revisions/align-revisions.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
 /** Neither new line ends nor newly saved output are an edit. */

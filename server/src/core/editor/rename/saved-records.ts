@@ -1,6 +1,6 @@
 /** Identifies the files that a rename must not edit, because they record what a running cluster printed. */
 
-import { listReferencedPaths } from '../../workspace/project-config-file.ts'
+import { listReferencedPaths } from '../../workspace/files/project-config-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
 /** A token file that foretell.yaml names is configuration, and must follow the addresses of its nodes. */

@@ -11,7 +11,7 @@ import { listCommands } from './script-commands.ts'
 
 /**
  * Finds a script that writes one of these settings to a cassandra.yaml, and names the file at `path` or its folder. If
- * it is known to write to that file, the settings are unknown already (`workspace/image-files.ts`).
+ * it is known to write to that file, the settings are unknown already (`workspace/files/image-files.ts`).
  */
 export function findEditingScript(
   path: string,

@@ -3,7 +3,7 @@
 import { type Finding, formatHelp, isErrorOrWarning } from '../../findings/finding.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import type { Surface } from '../../format/text.ts'
-import { compareRevisions } from '../../workspace/compare-revisions.ts'
+import { compareRevisions } from '../../workspace/revisions/compare-revisions.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { PlanPrecondition } from '../procedure.ts'
 

@@ -1,7 +1,7 @@
 /** The findings that `check` has for a text that is the saved output of `wg`, `nodetool` or cqlsh. */
 
 import type { FindingOccurrence } from '../../findings/finding.ts'
-import { findPastedOutput } from '../../workspace/pasted-output.ts'
+import { findPastedOutput } from '../../workspace/saved-output/pasted-output.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
 export interface OutputFindings {

@@ -15,7 +15,7 @@ import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-mess
 import { allAspects, type Coverage, createCoverage } from '../../source/not-analyzed.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import { listMemberListPaths } from '../../workspace/named-captures.ts'
+import { listMemberListPaths } from '../../workspace/saved-output/named-captures.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { judgeDownNodes } from './membership-evidence.ts'
 import { diagnoseRequest } from './request-shortages.ts'

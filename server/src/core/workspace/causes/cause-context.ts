@@ -2,7 +2,7 @@
 
 import type { EntityResolver } from '../../findings/entity-names.ts'
 import type { RawFinding } from '../../findings/finding.ts'
-import type { CheckResult } from '../finalize-findings.ts'
+import type { CheckResult } from '../checks/finalize-findings.ts'
 import type { HarmContext } from '../fix-harms/assess-fixes.ts'
 import type { Snapshot } from '../snapshot.ts'
 import type { WorkspaceOptions } from '../workspace-options.ts'
