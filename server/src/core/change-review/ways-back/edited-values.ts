@@ -15,13 +15,13 @@ import { knownValue } from '../../source/fact.ts'
 import { baseName } from '../../source/source-file.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
-import { omittedFlagPattern, restoreFlag } from '../../workspace/causes/lone-lines/lone-flags.ts'
+import { omittedFlagPattern, restoreFlag } from '../../workspace/causes/drift/drifted-flags.ts'
 import {
   findEntry,
   isComparedSetting,
   mayShowEntry,
   restoreSetting,
-} from '../../workspace/causes/lone-lines/lone-settings.ts'
+} from '../../workspace/causes/drift/drifted-settings.ts'
 
 export interface EditedValue {
   readonly pair: BeforeAfter<Node>

@@ -20,12 +20,12 @@ import { getOriginPath } from '../../../source/rendered-file.ts'
 import type { Span } from '../../../source/span.ts'
 import type { CheckResult } from '../../checks/finalize-findings.ts'
 import type { CauseContext } from '../cause-context.ts'
-import { getFirstFix, mapToSources } from '../odd-findings.ts'
+import { getFirstFix, mapToSources } from '../late-findings.ts'
 import { putFixFirst } from '../revise-fixes.ts'
-import { listLoneAddresses } from './lone-addresses.ts'
-import { listLoneFlags } from './lone-flags.ts'
-import { listLoneSettings } from './lone-settings.ts'
-import { listLoneTunnelLines } from './lone-tunnel-lines.ts'
+import { listLoneAddresses } from './drifted-addresses.ts'
+import { listLoneFlags } from './drifted-flags.ts'
+import { listLoneSettings } from './drifted-settings.ts'
+import { listLoneTunnelLines } from './drifted-tunnel-lines.ts'
 
 export const listLoneLines = memoize((cluster: Cluster): readonly LoneLine[] => {
   if (cluster.nodes.length < 3) return []

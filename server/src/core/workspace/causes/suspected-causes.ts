@@ -19,8 +19,7 @@ import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
 import { createSpan, getSpanKey, getSpanText, type Span, toAnchorSpan } from '../../source/span.ts'
 import { computeEditDistance, findClosestName } from '../../strings/closest-name.ts'
-import { listLostDatacenters, listLostPeerLines } from './lost-lines.ts'
-import { compareFactors, listMistypedRanges } from './odd-values.ts'
+import { listLostDatacenters, listLostPeerLines } from './deleted-lines.ts'
 import {
   getSettingLineText,
   getValueSpan,
@@ -30,6 +29,7 @@ import {
   share,
   weakens,
 } from './setting-lines.ts'
+import { compareFactors, listMistypedRanges } from './suspected-values.ts'
 
 /** The lines of a host or of one of its peers. Siblings have the same setting under the same name. */
 interface Sibling {
