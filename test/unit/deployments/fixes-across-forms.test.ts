@@ -70,7 +70,7 @@ describe.each(Object.entries(exampleForms))('%s', (name, toForm) => {
       if (!finding) return []
       const action = getSuppressionAction(snapshot, finding.span.file.path, [finding])
       if (!action) return [`${id}: no action`]
-      // A fork does not trace causes, so it would have no odd line to suppress.
+      // A fork does not trace causes, so it would have no suspected cause to suppress.
       const files = fixture.files.map(file => ({ ...file, text: applyEdits(file, action.edits) }))
       const after = buildSnapshot({ ...fixture, files })
       expect(summarize(after), id).toEqual(summarize(snapshot))

@@ -22,7 +22,7 @@ const listTitles = (finding: Finding | undefined) =>
 const odd = 'dc1/db1/cassandra.yaml'
 const copiedAddress = exampleCluster('1x3', { 'dc1/db1': { listen_address: '10.20.1.13' } })
 
-describe('an odd line that causes findings elsewhere', () => {
+describe('a suspected cause that causes findings elsewhere', () => {
   const findings = listFailures(copiedAddress)
   const [cause] = findings.filter(({ isInferred }) => isInferred)
   const consequences = findings.filter(finding => finding !== cause)

@@ -90,7 +90,7 @@ function listQuickFixActions(
     ...fixes.flatMap(fix => toFixAction(fix, diagnostics.get(fix.rule ?? '') ?? [], request) ?? []),
   ]
 
-  // The steps come before any fix that takes the edit back, unless that mends a slip. On a lone line for which the
+  // The steps come before any fix that takes the edit back, unless that mends a slip. On a drifted line for which the
   // comparison knows no way back, such as a keepalive, the value of the other hosts is one.
   const slips = others.filter(finding => isErrorOrWarning(finding) || (!wayBack && finding.choice && isDrift(finding)))
   const marks = context.diagnostics.length > 0 ? context.diagnostics : [...diagnostics.values()].flat()

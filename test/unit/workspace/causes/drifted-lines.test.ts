@@ -75,7 +75,7 @@ test.each<[string, string | RegExp, string]>([
   ['jvm-server.options', '-Xmx8G', '-Xmx8192m'],
   ['jvm-server.options', /$/, '-Dcassandra.replace_address_first_boot=10.20.1.99\n'],
   ['wg0.conf', 'MTU = 1420', 'MTU = 1420\nPostUp = sysctl -w net.ipv4.ip_forward=1'],
-])('in %s, %s as "%s" is no lone line', (name, from, to) => {
+])('in %s, %s as "%s" is no drifted line', (name, from, to) => {
   expect(listAdded(edit(name, from, to)).filter(({ rule }) => rule === 'drift/odd-one-out')).toEqual([])
 })
 
@@ -146,7 +146,7 @@ describe('a flag that an earlier release reported as drift/differs-in-datacenter
   })
 })
 
-test('a lone line keeps its diagnostic after a keystroke on another line', () => {
+test('a drifted line keeps its diagnostic after a keystroke on another line', () => {
   const files = edit('cassandra.yaml', 'period: 5s', 'period: 8s')
   const { path, text } = files.find(({ path }) => path === 'dc1/db3/cassandra.yaml')!
   const workspace = createWorkspace()

@@ -20,7 +20,7 @@ export function findLimit({ rule, effect }: Finding): Severity | undefined {
   return canWorsen ? severityByEffect[effect] : undefined
 }
 
-/** 0.13.0 wrote one such pattern for the lone lines of a host, and a numbered second one if some were warnings. */
+/** 0.13.0 wrote one such pattern for the drifted lines of a host, and a numbered second one if some were warnings. */
 const isPatternOfHost = (entry: string): boolean => entry.split(' ')[0] === 'drift/odd-one-out' && entry.endsWith('*')
 
 /**

@@ -30,7 +30,7 @@ export interface MarkedFault {
   readonly tunnels: readonly BrokenTunnel[]
   readonly keyspaces: readonly string[]
   /** Set if the finding is on the lines of several hosts that agree: the line of the one host that differs. */
-  readonly oddLine?: Span
+  readonly suspect?: Span
 }
 
 type Marks = Omit<MarkedFault, 'finding'>
@@ -197,7 +197,7 @@ function locateFinding({ rule, occurrences, root }: Finding, scope: Scope): Mark
     return { hosts: [], tunnels: [], keyspaces: unique(occurrences.flatMap(other => listKeyspaces(other, scope))) }
 
   const odd = findOddHost(occurrences, scope)
-  if (odd) return { hosts: [odd.host], tunnels: [], keyspaces: [], oddLine: odd.span }
+  if (odd) return { hosts: [odd.host], tunnels: [], keyspaces: [], suspect: odd.span }
 
   // One line that breaks several tunnels, such as a ListenPort, is a fault of its host.
   const marks = occurrences.map(occurrence => {

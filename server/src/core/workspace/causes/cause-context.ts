@@ -14,6 +14,6 @@ export interface CauseContext {
   readonly rawFindings: readonly RawFinding[]
   readonly harms: HarmContext
   readonly wasReported: Snapshot['wasReported']
-  /** Finalizes the findings, together with those of odd lines. */
-  finalize(oddFindings?: readonly RawFinding[]): CheckResult
+  /** Finalizes the findings, together with those of suspected causes. */
+  finalize(lineFindings?: readonly RawFinding[]): CheckResult
 }

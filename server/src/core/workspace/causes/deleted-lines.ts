@@ -4,13 +4,13 @@ import { groupBy } from '../../collections/group-by.ts'
 import type { Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findNodeSubnet } from '../../model/node/node-subnet.ts'
-import type { OddLine } from '../../rules/drift/odd-one-out.ts'
+import type { SuspectedCause } from '../../rules/drift/odd-one-out.ts'
 import { insertLineAbove, insertLinesBelow, replaceSpan } from '../../rules/shared/line-edits.ts'
 import { createSpan, getSpanText, toAnchorSpan } from '../../source/span.ts'
 import { getSettingLineText, getValueSpan, readSettingSections } from './setting-lines.ts'
 
 /** A node has a rack but no `dc`, and all other nodes of its subnet are in one datacenter. */
-export function listLostDatacenters(nodes: readonly Node[]): readonly OddLine[] {
+export function listDeletedDatacenterLines(nodes: readonly Node[]): readonly SuspectedCause[] {
   const read = ({ rackdc }: Node, key: string) => rackdc && readSettingSections(rackdc.file)[0]!.lines.get(key)
   return [...groupBy(nodes, node => findNodeSubnet(node) ?? node).values()].flatMap(alike => {
     const [lacking, ...more] = alike.filter(node => !read(node, 'dc'))
@@ -27,7 +27,7 @@ export function listLostDatacenters(nodes: readonly Node[]): readonly OddLine[] 
 }
 
 /** A section has no value for `key`, and the other hosts' sections with the same `knownKey` agree on it. */
-export function listLostPeerLines({ interfaces }: Mesh, key: string, knownKey: string): readonly OddLine[] {
+export function listDeletedPeerLines({ interfaces }: Mesh, key: string, knownKey: string): readonly SuspectedCause[] {
   const list = ({ section }: MeshPeer, name: string) =>
     section.settings.filter(setting => setting.key === name && !setting.empty)
   const peers = interfaces.flatMap(iface => (iface.file.managed ? [] : iface.peers))

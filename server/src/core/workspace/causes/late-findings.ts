@@ -1,4 +1,4 @@
-/** Prepares the findings about odd lines, which come too late for the phases that the others have passed. */
+/** Prepares the findings about single lines, which come too late for the phases that the others have passed. */
 
 import type { Task } from '../../control-flow/task.ts'
 import type { RawFinding } from '../../findings/finding.ts'

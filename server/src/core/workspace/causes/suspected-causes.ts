@@ -13,13 +13,13 @@ import { getKeyDisputes } from '../../model/mesh/key-disputes.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findNodeSubnet } from '../../model/node/node-subnet.ts'
-import type { OddLine } from '../../rules/drift/odd-one-out.ts'
+import type { SuspectedCause } from '../../rules/drift/odd-one-out.ts'
 import { containsSecret } from '../../source/redact-secrets.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
 import { createSpan, getSpanKey, getSpanText, type Span, toAnchorSpan } from '../../source/span.ts'
 import { computeEditDistance, findClosestName } from '../../strings/closest-name.ts'
-import { listLostDatacenters, listLostPeerLines } from './deleted-lines.ts'
+import { listDeletedDatacenterLines, listDeletedPeerLines } from './deleted-lines.ts'
 import {
   getSettingLineText,
   getValueSpan,
@@ -40,23 +40,25 @@ interface Sibling {
 interface HostLine {
   readonly sibling: Sibling
   readonly line: SettingLine
-  /** See `OddLine.isWeak`. */
+  /** See `SuspectedCause.isWeak`. */
   readonly isWeak?: boolean | undefined
 }
 
 /** Which files of the nodes are compared. */
 export type ComparedFiles = 'all' | 'rackdc'
 
-/** Lists the odd lines of a cluster, the best evidence first. */
-export const listOddNodeLines = memoizeByKey((cluster: Cluster, files: ComparedFiles): readonly OddLine[] => [
-  ...compareNodesOnce(cluster, files).filter(
-    line => !isRightNode(cluster, line.host, line.key) && !isConfirmedByPeers(cluster, line),
-  ),
-  ...cluster.keyspaces.flatMap(compareFactors),
-])
+/** Lists the suspected causes of a cluster, the best evidence first. */
+export const listSuspectedNodeLines = memoizeByKey(
+  (cluster: Cluster, files: ComparedFiles): readonly SuspectedCause[] => [
+    ...compareNodesOnce(cluster, files).filter(
+      line => !isRightNode(cluster, line.host, line.key) && !isConfirmedByPeers(cluster, line),
+    ),
+    ...cluster.keyspaces.flatMap(compareFactors),
+  ],
+)
 
 /** If `listen_address` and `Address` differ, either could be the typo, but not the one that the peers allow. */
-function isConfirmedByPeers({ mesh }: Cluster, { key, found, expected }: OddLine): boolean {
+function isConfirmedByPeers({ mesh }: Cluster, { key, found, expected }: SuspectedCause): boolean {
   if (!mesh || found === undefined || !key.toLowerCase().endsWith('address')) return false
   const allowed = listAllowedPrefixes(mesh)
   const isAllowed = (value: string): boolean =>
@@ -72,7 +74,7 @@ const listAllowedPrefixes = memoize((mesh: Mesh): ReadonlySet<string> => {
 /** An edit of a script or a client leaves the nodes as they were. */
 const compareNodesOnce = memoizeWithKey(compareNodes, ({ nodes }, files) => [nodes[0] ?? nodes, ...nodes, files])
 
-function compareNodes({ nodes, datacenters }: Cluster, files: ComparedFiles): readonly OddLine[] {
+function compareNodes({ nodes, datacenters }: Cluster, files: ComparedFiles): readonly SuspectedCause[] {
   const read = (node: Node) => readNode(node, files)
   const all = nodes.map(read)
   const local = datacenters.length > 1 ? datacenters.map(datacenter => datacenter.nodes.map(read)) : []
@@ -82,12 +84,12 @@ function compareNodes({ nodes, datacenters }: Cluster, files: ComparedFiles): re
     ...compareTwins(all),
     ...compareKeys(all, 'the other nodes have'),
     ...compareSubnets(nodes, files),
-    ...listLostDatacenters(nodes),
+    ...listDeletedDatacenterLines(nodes),
   ]
 }
 
-/** Lists the odd lines of a mesh, the best evidence first. */
-export const listOddMeshLines = memoize((mesh: Mesh): readonly OddLine[] => {
+/** Lists the suspected causes of a mesh, the best evidence first. */
+export const listSuspectedMeshLines = memoize((mesh: Mesh): readonly SuspectedCause[] => {
   const interfaces = mesh.interfaces.map(iface => readSections(iface, false)[0] ?? { host: '', lines: new Map() })
   const peers = mesh.interfaces.flatMap(iface => readSections(iface, true))
 
@@ -98,8 +100,8 @@ export const listOddMeshLines = memoize((mesh: Mesh): readonly OddLine[] => {
   return [
     ...comparePeers(peers).filter(({ span }) => !disputed.has(getSpanKey(span))),
     ...compareKeys(peers, 'the other peers have'),
-    ...listLostPeerLines(mesh, 'AllowedIPs', 'PublicKey'),
-    ...listLostPeerLines(mesh, 'PublicKey', 'AllowedIPs'),
+    ...listDeletedPeerLines(mesh, 'AllowedIPs', 'PublicKey'),
+    ...listDeletedPeerLines(mesh, 'PublicKey', 'AllowedIPs'),
     ...compareWithRemotes(mesh, interfaces, peers),
     ...compareValues(interfaces, 'the other hosts have'),
     ...compareKeys(interfaces, 'the other hosts have'),
@@ -166,7 +168,11 @@ function listLoners(column: readonly HostLine[]): readonly HostLine[] {
 const isLocation = ({ key }: SettingLine) => key === 'dc' || key === 'rack'
 
 /** One value differs from that of most siblings. If a host among `all` has it too, it is no slip. */
-function compareValues(siblings: readonly Sibling[], evidence: string, all?: readonly Sibling[]): readonly OddLine[] {
+function compareValues(
+  siblings: readonly Sibling[],
+  evidence: string,
+  all?: readonly Sibling[],
+): readonly SuspectedCause[] {
   return [...listUnevenColumns(siblings)].flatMap(([name, column]) => {
     const [first] = column
     if (column.length < 3 || isLocation(first!.line) || column.every(({ line }) => line.value === first!.line.value))
@@ -182,7 +188,7 @@ function compareValues(siblings: readonly Sibling[], evidence: string, all?: rea
 }
 
 /** A key that all siblings have is missing: it is misspelled, commented out or deleted. */
-function compareKeys(siblings: readonly Sibling[], evidence: string): readonly OddLine[] {
+function compareKeys(siblings: readonly Sibling[], evidence: string): readonly SuspectedCause[] {
   const columns = listUnevenColumns(siblings)
   return [...columns].flatMap(([name, column]) => {
     if (column.length < 2 || column.length !== siblings.length - 1) return []
@@ -209,7 +215,7 @@ function compareKeys(siblings: readonly Sibling[], evidence: string): readonly O
 /** The lines of a node are named by the kind of their file, a space and their path. */
 const getRole = (name: string) => name.slice(0, name.indexOf(' ') + 1)
 
-type RestoredLine = Pick<OddLine, 'span' | 'edit' | 'expected'> & { readonly evidence?: string }
+type RestoredLine = Pick<SuspectedCause, 'span' | 'edit' | 'expected'> & { readonly evidence?: string }
 
 /** Finds the only commented line with the key, between the lines that surround that key on other hosts. */
 function uncomment(
@@ -250,7 +256,7 @@ function copyLine(column: readonly HostLine[], previous?: SettingLine, next?: Se
 const getAddress = (line: SettingLine | undefined) => line?.value.split('/')[0]
 
 /** Two settings are equal on every node but one, as `listen_address` and `rpc_address` often are. */
-function compareTwins(siblings: readonly Sibling[]): readonly OddLine[] {
+function compareTwins(siblings: readonly Sibling[]): readonly SuspectedCause[] {
   const names = [...listColumns(siblings.slice(0, 2)).keys()].filter(name => /address$/i.test(name))
   return names.flatMap(name =>
     names.flatMap(twinName => {
@@ -269,7 +275,7 @@ function compareTwins(siblings: readonly Sibling[]): readonly OddLine[] {
 }
 
 /** Each datacenter has a subnet of its own, apart from one node that names the datacenter of another subnet. */
-function compareSubnets(nodes: readonly Node[], files: ComparedFiles): readonly OddLine[] {
+function compareSubnets(nodes: readonly Node[], files: ComparedFiles): readonly SuspectedCause[] {
   const lines = nodes.flatMap(node => {
     const [sibling, subnet] = [readNode(node, files), findNodeSubnet(node)]
     const line = sibling.lines.get('rackdc dc')
@@ -290,7 +296,7 @@ function compareSubnets(nodes: readonly Node[], files: ComparedFiles): readonly 
 const peerKeys = ['PublicKey', 'AllowedIPs', 'Endpoint']
 
 /** Sections that agree on two of the keys describe the same peer, so they should agree on the third. */
-function comparePeers(peers: readonly Sibling[]): readonly OddLine[] {
+function comparePeers(peers: readonly Sibling[]): readonly SuspectedCause[] {
   return peerKeys.flatMap(key => {
     const others = peerKeys.filter(other => other !== key)
     const groups = groupBy(peers, ({ lines }) => others.map(other => lines.get(other)?.value ?? '').join('\n'))
@@ -319,7 +325,11 @@ function comparePeers(peers: readonly Sibling[]): readonly OddLine[] {
 }
 
 /** A host and its peers disagree on its port, its address or its key. */
-function compareWithRemotes(mesh: Mesh, interfaces: readonly Sibling[], peers: readonly Sibling[]): readonly OddLine[] {
+function compareWithRemotes(
+  mesh: Mesh,
+  interfaces: readonly Sibling[],
+  peers: readonly Sibling[],
+): readonly SuspectedCause[] {
   const callers = groupBy(
     mesh.interfaces.flatMap(iface => iface.peers),
     ({ remote }) => remote,
@@ -346,7 +356,7 @@ function compareWithRemotes(mesh: Mesh, interfaces: readonly Sibling[], peers: r
 }
 
 /** Several peers allow the same one address of their tunnel network for a host that has another. */
-function compareAllowedAddress(sibling: Sibling, callers: readonly MeshPeer[]): readonly OddLine[] {
+function compareAllowedAddress(sibling: Sibling, callers: readonly MeshPeer[]): readonly SuspectedCause[] {
   const settings = callers.flatMap(({ section }) => section.settings.filter(({ key }) => key === 'AllowedIPs'))
   const [witness, ...others] = settings.map(({ valueSpan }) => valueSpan)
   const line = sibling.lines.get('Address')
@@ -362,7 +372,7 @@ function compareAllowedAddress(sibling: Sibling, callers: readonly MeshPeer[]): 
 }
 
 /** With two hosts, only a finding can tell which of them is right. */
-function comparePair(siblings: readonly Sibling[]): readonly OddLine[] {
+function comparePair(siblings: readonly Sibling[]): readonly SuspectedCause[] {
   const columns = [...listColumns(siblings)].filter(([name, { length }]) => length === 2 && name !== 'Address')
   return columns.flatMap(([, column]) =>
     column.flatMap((odd, index) => {
@@ -374,7 +384,7 @@ function comparePair(siblings: readonly Sibling[]): readonly OddLine[] {
 
 const isQuotable = (line: SettingLine) => line.key === 'PublicKey' || !containsSecret(getSettingLineText(line))
 
-function replaceValue(odd: HostLine, expected: string, evidence: string, witness: Span): readonly OddLine[] {
+function replaceValue(odd: HostLine, expected: string, evidence: string, witness: Span): readonly SuspectedCause[] {
   const { sibling, line } = odd
   const { key, value: found } = line
   if (found === expected || found === '' || expected === '' || !isQuotable(line) || weakens(line, expected)) return []

@@ -5,13 +5,13 @@ import { formatIpPrefix, prefixContains, toIpPrefix } from '../../ip/ip-network.
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
-import type { OddLine } from '../../rules/drift/odd-one-out.ts'
+import type { SuspectedCause } from '../../rules/drift/odd-one-out.ts'
 import { recommendedRf } from '../../rules/shared/factor-plan.ts'
 import { findReplicationMapEntry } from '../../rules/shared/replication-maps.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
 
-const suggest = (span: Span, host: string, key: string, expected: string): OddLine => ({
+const suggest = (span: Span, host: string, key: string, expected: string): SuspectedCause => ({
   span,
   edit: { span, newText: expected },
   host,
@@ -27,7 +27,7 @@ const suggest = (span: Span, host: string, key: string, expected: string): OddLi
 export function listMistypedRanges(
   { lanAddresses, interfaces }: Mesh,
   { host, peers }: MeshInterface,
-): readonly OddLine[] {
+): readonly SuspectedCause[] {
   if (interfaces.length > 3) return []
   const known = [...lanAddresses, ...interfaces.flatMap(({ addresses }) => addresses.map(({ address }) => address))]
   const sort = (text: string) => [...text].sort().join('')
@@ -49,7 +49,7 @@ export function listMistypedRanges(
 }
 
 /** A datacenter has a higher RF than the others, which agree. A weak RF is a mistake of its own, and is not copied. */
-export function compareFactors(keyspace: Keyspace): readonly OddLine[] {
+export function compareFactors(keyspace: Keyspace): readonly SuspectedCause[] {
   const factors = [...(getReplicationFactors(keyspace) ?? [])].sort(([, a], [, b]) => b.total - a.total)
   const [[name, { total }] = ['', { total: 0 }], ...others] = factors
   const [usual, ...more] = unique(others.map(([, factor]) => factor.total))

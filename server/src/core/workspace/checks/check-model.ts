@@ -125,10 +125,10 @@ export function* checkModel(
   yield 'grouping the findings'
   const first = finalizeFindings(rawFindings, context)
   const conflictEffects = yield* findConflictEffects(first.findings, snapshot)
-  // An odd line is one on which a host differs from the others. Whether it gets a finding depends on the other
-  // findings, so those of odd lines need a second pass.
-  const finalize = (oddFindings?: readonly RawFinding[]): CheckResult => {
-    const all = oddFindings ? finalizeFindings(rawFindings, context, oddFindings) : first
+  // Whether a line on which a host differs from the others gets a finding depends on the other findings, so that
+  // needs a second pass.
+  const finalize = (lineFindings?: readonly RawFinding[]): CheckResult => {
+    const all = lineFindings ? finalizeFindings(rawFindings, context, lineFindings) : first
     return { ...all, findings: all.findings.filter(({ id }) => !conflictEffects.has(id)) }
   }
 

@@ -80,18 +80,18 @@ export interface FinalizeFindingsContext {
 }
 
 /**
- * Takes findings through the phases that docs/internals.md lists, up to their grouping. `oddFindings` neither supersede
+ * Takes findings through the phases that docs/internals.md lists, up to their grouping. `lineFindings` neither supersede
  * others nor are superseded.
  */
 export function finalizeFindings(
   rawFindings: readonly RawFinding[],
   context: FinalizeFindingsContext,
-  oddFindings: readonly RawFinding[] = [],
+  lineFindings: readonly RawFinding[] = [],
 ): CheckResult {
   const { findings: distinct, failedRules } = deduplicateInternalErrors(rawFindings)
   const unmapped = assess(filter(distinct, context), context)
   const mapped = mapToSources(unmapped, context)
-  const unsuperseded = supersede(mapped, oddFindings, context)
+  const unsuperseded = supersede(mapped, lineFindings, context)
   const { unsuppressed, suppressed } = suppress(unsuperseded, context)
   const { named, replaced } = replaceByCopies(group(unsuppressed, context))
   const { unbaselined, findings } = applyBaselines(named, context)
@@ -141,12 +141,12 @@ function mapToSources(
 
 function supersede(
   findings: readonly RawFinding[],
-  oddFindings: readonly RawFinding[],
+  lineFindings: readonly RawFinding[],
   context: FinalizeFindingsContext,
 ): readonly RawFinding[] {
   return [
     ...keepAssertionCauses(findings, some => lowerAndSupersede(some, context)).map(stateAssumptions),
-    ...oddFindings.map(finding => reduceHelpToEdit(finding, context.names, context.undeployed)),
+    ...lineFindings.map(finding => reduceHelpToEdit(finding, context.names, context.undeployed)),
   ]
 }
 

@@ -120,11 +120,11 @@ export function checkIncrementally(
   const { configs } = lastPass.model
   const { today, isolated = false } = lastPass.options
   const previous = [...paths].flatMap(path => lastPass.getFileFindings(path))
-  const oddFindings = carryOddFindings(previous, lastPass.checked, mapSpan)
+  const lineFindings = carryLineFindings(previous, lastPass.checked, mapSpan)
   const { findings } = finalizeFindings(
     rawFindings,
     { files, configs, names, today, isolated, joins, harms, undeployed },
-    oddFindings,
+    lineFindings,
   )
 
   // What was folded stays so until the next full pass.
@@ -147,8 +147,8 @@ export function checkIncrementally(
   )
 }
 
-/** Only a full pass compares the hosts, so the findings about odd lines stay while their lines do. */
-function carryOddFindings(
+/** Only a full pass compares the hosts, so the findings about their differences stay while their lines do. */
+function carryLineFindings(
   previous: readonly FindingAtOccurrence[],
   checked: CheckedModel,
   mapSpan: (span: Span) => Span,

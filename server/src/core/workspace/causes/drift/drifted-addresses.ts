@@ -4,7 +4,7 @@ import { formatIpAddress } from '../../../ip/ip-network.ts'
 import { nodeSettingEntity, settingEntity } from '../../../model/entity.ts'
 import type { Node } from '../../../model/node/node.ts'
 import { getSetting } from '../../../model/node/setting.ts'
-import type { LoneLine } from '../../../rules/drift/odd-one-out.ts'
+import type { DriftedLine } from '../../../rules/drift/odd-one-out.ts'
 import { addSetting, insertLinesBelow } from '../../../rules/shared/line-edits.ts'
 import { knownValue } from '../../../source/fact.ts'
 import { toAnchorSpan } from '../../../source/span.ts'
@@ -21,7 +21,7 @@ const readers: Readonly<Record<AddressKey, (node: Node) => string | undefined>> 
   },
 }
 
-export function listLoneAddresses(all: readonly Node[]): readonly LoneLine[] {
+export function listDriftedAddresses(all: readonly Node[]): readonly DriftedLine[] {
   // A deployment may write the addresses when the node starts.
   const nodes = all.filter(({ yaml, deployed }) => yaml?.root && !deployed?.container)
   return [
@@ -41,7 +41,7 @@ function inferAddress(node: Node, nodes: readonly Node[], key: AddressKey): stri
     .flatMap(readTwin => readTwin(node) ?? [])[0]
 }
 
-function compareSetting(nodes: readonly Node[], key: AddressKey, alternative: string): readonly LoneLine[] {
+function compareSetting(nodes: readonly Node[], key: AddressKey, alternative: string): readonly DriftedLine[] {
   const isUnset = (node: Node, name: string) => getSetting(node, name).kind === 'absent'
   const { loner: node, model } = findLoner(nodes, node => String(isUnset(node, key))) ?? {}
   if (!node || !model || !isUnset(node, key) || !isUnset(node, alternative)) return []
@@ -62,7 +62,7 @@ function compareSetting(nodes: readonly Node[], key: AddressKey, alternative: st
   ]
 }
 
-function compareTunnels(nodes: readonly Node[]): readonly LoneLine[] {
+function compareTunnels(nodes: readonly Node[]): readonly DriftedLine[] {
   const findSetting = ({ wireguard }: Node) => wireguard[0]!.interface.settings.find(({ key }) => key === 'Address')
   const { loner: node, model } = findLoner(nodes, node => String(!findSetting(node))) ?? {}
   const file = node?.wireguard[0]

@@ -9,7 +9,7 @@ import { getHeap } from '../../../model/node/heap.ts'
 import { getJvmFacts, type JvmFlag, parseJvmSize, splitJvmFlag } from '../../../model/node/jvm-facts.ts'
 import { mayShowJvmFlag } from '../../../model/node/may-show.ts'
 import type { Node } from '../../../model/node/node.ts'
-import type { LoneLine } from '../../../rules/drift/odd-one-out.ts'
+import type { DriftedLine } from '../../../rules/drift/odd-one-out.ts'
 import { deleteLines, insertLineAbove, insertLinesBelow, replaceSpan } from '../../../rules/shared/line-edits.ts'
 import { baseName } from '../../../source/source-file.ts'
 import { createSpan, getSpanText, type Span, toAnchorSpan } from '../../../source/span.ts'
@@ -77,7 +77,7 @@ interface Difference {
   readonly model: Node
 }
 
-export function listLoneFlags(all: readonly Node[]): readonly LoneLine[] {
+export function listDriftedFlags(all: readonly Node[]): readonly DriftedLine[] {
   const nodes = all.filter(node => getJvmFacts(node).flags.length > 0)
   if (nodes.length < 3) return []
   const first = joinFlags(nodes[0]!)
@@ -136,7 +136,7 @@ function isMistyped(own: Option, theirs: Option): boolean {
 const isPlain = (name: string): boolean =>
   name.startsWith('--') || (!getJavaOptionNeed(name).unsafe && !mentionsProtection(name))
 
-function describeDifference({ node, model, own, theirs }: Difference, read: ReadOptions): LoneLine | undefined {
+function describeDifference({ node, model, own, theirs }: Difference, read: ReadOptions): DriftedLine | undefined {
   const { name } = (theirs ?? own)!
   const isMistake = own && theirs && isMistyped(own, theirs)
   // A slip of a value that may be shown is no secret.
@@ -177,7 +177,7 @@ function deleteOption(span: Span, text: string): TextEdit | undefined {
   return getSpanText(removal.span).trim() === text ? removal : undefined
 }
 
-/** Gives a flag, or the variable of a heap size, its `committed` text back, on the conditions of a lone line. */
+/** Gives a flag, or the variable of a heap size, its `committed` text back, on the conditions of a drifted line. */
 export function restoreFlag(name: string, own: Span, committed: Span | undefined): TextEdit | undefined {
   const text = getSpanText(own)
   if (!committed) return isTuning(name) || name.startsWith('-Xm') ? deleteOption(own, text) : undefined

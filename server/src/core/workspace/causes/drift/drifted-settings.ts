@@ -9,7 +9,7 @@ import { defineComparedSettings, listDifferingSettings } from '../../../model/no
 import { mayShow } from '../../../model/node/may-show.ts'
 import type { Node } from '../../../model/node/node.ts'
 import { getSetting } from '../../../model/node/setting.ts'
-import type { LoneLine } from '../../../rules/drift/odd-one-out.ts'
+import type { DriftedLine } from '../../../rules/drift/odd-one-out.ts'
 import {
   addSetting,
   deleteYamlEntry,
@@ -38,7 +38,7 @@ export const isComparedSetting = (name: string): boolean =>
 
 const settingsToCompare = defineComparedSettings(isComparedSetting, [])
 
-export function listLoneSettings(all: readonly Node[]): readonly LoneLine[] {
+export function listDriftedSettings(all: readonly Node[]): readonly DriftedLine[] {
   const nodes = all.filter(({ yaml }) => yaml?.root)
   if (nodes.length < 3) return []
   return listDifferingSettings(nodes, settingsToCompare).flatMap(name => compareSetting(nodes, [name]))
@@ -53,7 +53,7 @@ export function findEntry({ yaml }: Node, [name, ...keys]: readonly string[]): Y
   )
 }
 
-function compareSetting(nodes: readonly Node[], path: readonly string[]): readonly LoneLine[] {
+function compareSetting(nodes: readonly Node[], path: readonly string[]): readonly DriftedLine[] {
   const keys = nodes.flatMap(node => {
     const value = findEntry(node, path)?.value
     return value?.kind === 'mapping' ? value.entries.map(({ key }) => key.text) : []
@@ -93,7 +93,7 @@ export function mayShowEntry(node: Node, path: readonly string[]): boolean {
   return listScalars(findEntry(node, path))?.every(isShown) ?? false
 }
 
-function describeDifference(node: Node, model: Node, path: readonly string[]): LoneLine | undefined {
+function describeDifference(node: Node, model: Node, path: readonly string[]): DriftedLine | undefined {
   const [own, theirs] = [findEntry(node, path), findEntry(model, path)]
   const [ownItems, theirItems] = [listScalars(own), listScalars(theirs)]
   if (!ownItems || !theirItems) return undefined
@@ -138,7 +138,7 @@ function mayProtect(name: string, values: readonly YamlScalar[]): boolean {
 }
 
 /**
- * Gives a node the setting back that it had as `committed`. Like the fix of a lone line, that never weakens a
+ * Gives a node the setting back that it had as `committed`. Like the fix of a drifted line, that never weakens a
  * protection, and never drops a directory, unless it is a slip of the committed one.
  */
 export function restoreSetting(node: Node, committed: Node, path: readonly string[]): TextEdit | undefined {

@@ -4,7 +4,7 @@ import { groupBy } from '../../../collections/group-by.ts'
 import { type Entity, peerEntity, settingEntity } from '../../../model/entity.ts'
 import { mayShow } from '../../../model/node/may-show.ts'
 import type { Node } from '../../../model/node/node.ts'
-import type { LoneLine } from '../../../rules/drift/odd-one-out.ts'
+import type { DriftedLine } from '../../../rules/drift/odd-one-out.ts'
 import { insertLinesBelow, replaceSpan } from '../../../rules/shared/line-edits.ts'
 import { knownValue } from '../../../source/fact.ts'
 import { containsPlaceholder } from '../../../source/placeholder.ts'
@@ -20,7 +20,7 @@ interface Section {
   readonly getEntity: (key: string) => Entity
 }
 
-export function listLoneTunnelLines(nodes: readonly Node[]): readonly LoneLine[] {
+export function listDriftedTunnelLines(nodes: readonly Node[]): readonly DriftedLine[] {
   const files = nodes.flatMap(node =>
     node.wireguard.flatMap(file => {
       const [header] = file.interface.headers
@@ -60,7 +60,7 @@ export function listLoneTunnelLines(nodes: readonly Node[]): readonly LoneLine[]
 const readValue = ({ settings }: Section, key: string): string | undefined =>
   settings.findLast(setting => setting.key === key)?.value
 
-function compareLine(sections: readonly Section[], key: string): readonly LoneLine[] {
+function compareLine(sections: readonly Section[], key: string): readonly DriftedLine[] {
   const { loner, model } = findLoner(sections, section => readValue(section, key)) ?? {}
   const [own, theirs] = [loner, model].map(section => section?.settings.findLast(setting => setting.key === key))
   // A line that only one host has is for its own network, as a keepalive behind NAT is.
@@ -90,7 +90,7 @@ function compareLine(sections: readonly Section[], key: string): readonly LoneLi
 }
 
 /** Commands may differ between hosts, so only a mistyped path in one is reported. */
-function compareHooks(sections: readonly Section[], key: string): readonly LoneLine[] {
+function compareHooks(sections: readonly Section[], key: string): readonly DriftedLine[] {
   const listHooks = ({ settings }: Section) => settings.filter(setting => setting.key === key)
   const listWords = (section: Section) =>
     listHooks(section).flatMap(({ valueSpan }) => getSpanText(valueSpan).split(' '))

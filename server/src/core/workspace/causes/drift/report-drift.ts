@@ -13,7 +13,7 @@ import { reviseFinding } from '../../../findings/revise-finding.ts'
 import { hasTrait } from '../../../findings/rule-by-id.ts'
 import type { Cluster } from '../../../model/cluster/cluster.ts'
 import type { Node } from '../../../model/node/node.ts'
-import oddOneOut, { type LoneLine, reportLoneLine } from '../../../rules/drift/odd-one-out.ts'
+import oddOneOut, { type DriftedLine, reportDriftedLine } from '../../../rules/drift/odd-one-out.ts'
 import { listCopies } from '../../../rules/identity/copies/find-copies.ts'
 import { findLineAt } from '../../../source/line-index.ts'
 import { getOriginPath } from '../../../source/rendered-file.ts'
@@ -22,12 +22,12 @@ import type { CheckResult } from '../../checks/finalize-findings.ts'
 import type { CauseContext } from '../cause-context.ts'
 import { getFirstFix, mapToSources } from '../late-findings.ts'
 import { putFixFirst } from '../revise-fixes.ts'
-import { listLoneAddresses } from './drifted-addresses.ts'
-import { listLoneFlags } from './drifted-flags.ts'
-import { listLoneSettings } from './drifted-settings.ts'
-import { listLoneTunnelLines } from './drifted-tunnel-lines.ts'
+import { listDriftedAddresses } from './drifted-addresses.ts'
+import { listDriftedFlags } from './drifted-flags.ts'
+import { listDriftedSettings } from './drifted-settings.ts'
+import { listDriftedTunnelLines } from './drifted-tunnel-lines.ts'
 
-export const listLoneLines = memoize((cluster: Cluster): readonly LoneLine[] => {
+export const listDriftedLines = memoize((cluster: Cluster): readonly DriftedLine[] => {
   if (cluster.nodes.length < 3) return []
 
   // Unfinished copies are no majority, and a node that has been upgraded has other files.
@@ -39,17 +39,17 @@ export const listLoneLines = memoize((cluster: Cluster): readonly LoneLine[] => 
 
   // In a small datacenter, the nodes of the others show that an address is missing.
   const lines = [...groups.values()].flatMap(group => (group.length < 3 ? [] : compareNodes(group)))
-  return [...lines, ...listLoneAddresses(nodes).filter(({ entity }) => !lines.some(line => line.entity === entity))]
+  return [...lines, ...listDriftedAddresses(nodes).filter(({ entity }) => !lines.some(line => line.entity === entity))]
 })
 
 /** An edit leaves the nodes of the other datacenters as they were. */
 const compareNodes = memoizeWithKey(
-  (nodes: readonly Node[]): readonly LoneLine[] =>
-    [listLoneSettings, listLoneAddresses, listLoneFlags, listLoneTunnelLines].flatMap(list => list(nodes)),
+  (nodes: readonly Node[]): readonly DriftedLine[] =>
+    [listDriftedSettings, listDriftedAddresses, listDriftedFlags, listDriftedTunnelLines].flatMap(list => list(nodes)),
   nodes => [nodes[0]!, ...nodes],
 )
 
-interface LoneFinding {
+interface DriftedFinding {
   readonly finding: RawFinding
   /** The info of a rule that stands for it, and that should offer its fix. */
   readonly owner: RawFinding | undefined
@@ -57,8 +57,8 @@ interface LoneFinding {
 
 const identifyLine = ({ file, start }: Span): string => `${findLineAt(file, start).line} ${file.path}`
 
-function listLoneFindings({ snapshot, rawFindings, harms }: CauseContext): readonly LoneFinding[] {
-  const lines = snapshot.clusters.flatMap(listLoneLines)
+function listDriftedFindings({ snapshot, rawFindings, harms }: CauseContext): readonly DriftedFinding[] {
+  const lines = snapshot.clusters.flatMap(listDriftedLines)
   const getByPath = lazy(() => groupBy(rawFindings, ({ span }) => span.file.path))
   const getByEntity = lazy(() => groupBy(rawFindings, ({ entities }) => entities[0]))
   const listOnLine = (span: Span | undefined) =>
@@ -71,7 +71,7 @@ function listLoneFindings({ snapshot, rawFindings, harms }: CauseContext): reado
     const errors = (getByPath().get(path) ?? []).filter(({ severity }) => severity === 'error')
     if (errors.some(({ effect }) => effect === 'refuses')) return []
 
-    return inFile.flatMap((line): LoneFinding | [] => {
+    return inFile.flatMap((line): DriftedFinding | [] => {
       // An info that the others have too, or that is about the key, says nothing about the difference.
       const shared = listOnLine(line.witness).map(({ rule }) => rule)
       const owners = [...listOnLine(line.span), ...(getByEntity().get(line.entity) ?? [])].filter(
@@ -80,7 +80,7 @@ function listLoneFindings({ snapshot, rawFindings, harms }: CauseContext): reado
       if (owners.some(isErrorOrWarning) || (errors.length > 0 && !line.isMistake)) return []
 
       const cause = `${path} ${line.key} ${line.span.start}`
-      const finding = createFinding(oddOneOut, { ...reportLoneLine(line), cause }, [])
+      const finding = createFinding(oddOneOut, { ...reportDriftedLine(line), cause }, [])
       // The one line without a warning is the right one.
       if (line.edit && harms.errorLines.isCopiedBy([line.edit], finding)) return []
       return { finding, owner: line.isMistake ? undefined : owners.find(({ severity }) => severity === 'info') }
@@ -95,16 +95,16 @@ interface TracedCause {
 }
 
 /**
- * Finalizes the findings together with those of odd and lone lines. Up to `maxOwners` infos that stand for a lone line
- * get its fix.
+ * Finalizes the findings together with those of suspected causes and drifted lines. Up to `maxOwners` infos that
+ * stand for a drifted line get its fix.
  */
-export function* addLoneLines(
+export function* addDriftedLines(
   context: CauseContext,
   causes: readonly TracedCause[],
   maxOwners: number,
 ): Task<CheckResult> {
   const corrected = new Set(causes.flatMap(({ odd, finding }) => (odd ? finding.span.file.path : [])))
-  const lone = listLoneFindings(context).filter(({ finding }) => !corrected.has(getOriginPath(finding.span)))
+  const lone = listDriftedFindings(context).filter(({ finding }) => !corrected.has(getOriginPath(finding.span)))
   const added = [
     ...causes.flatMap(({ owner, finding }) => (owner ? [] : finding)),
     ...lone.flatMap(({ owner, finding }) => (owner ? [] : mapToSources(finding, context))),
