@@ -107,4 +107,13 @@ describe('a node that is shown as ?N', () => {
   test('keeps the scorecard from promising that any node may fail', async () => {
     expect(await run('resilience', 'status.txt', '--no-auth')).not.toMatch(/OK [^.]*any one node/)
   })
+
+  test.each([
+    [[], 'unknown'],
+    [['--all-up'], 'any 1'],
+    [['--level', 'LOCAL_ONE'], 'at least 1'],
+  ])('counts in the table of resilience %j', async (options, cell) => {
+    const output = await run('resilience', 'status.txt', '--no-auth', ...options)
+    expect(output).toMatch(new RegExp(`Nodes down.*? LOCAL_\\w+ (?:\\S+ )?${cell} `))
+  })
 })

@@ -13,6 +13,7 @@ import { isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
 import { listDependencies } from '../requests/dependencies.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
+import type { SavedState } from '../scenario/saved-state.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { RequestAssessment } from './assess-request.ts'
 import { assessRequest } from './assess-request.ts'
@@ -43,6 +44,15 @@ export const findDownNodeIndexes = memoize(({ cluster, savedState }: OutcomeBasi
   if (down.size === 0) return noFailure.hosts
   return new Set(getClusterAnalysisInput(cluster).nodes.flatMap((node, index) => (down.has(node) ? index : [])))
 })
+
+/** Returns the same basis with the nodes down that saved output shows as `?N`, or undefined if it shows none. */
+export function assumeUnsureNodesDown(basis: OutcomeBasis): OutcomeBasis | undefined {
+  return basis.savedState?.possiblyDown.length ? { ...basis, savedState: toWorstState(basis.savedState) } : undefined
+}
+
+const toWorstState = memoize(
+  (state: SavedState): SavedState => ({ ...state, down: [...state.down, ...state.possiblyDown], possiblyDown: [] }),
+)
 
 export function addDownNodes(basis: OutcomeBasis, failure: Failure): Failure {
   return basis.savedState?.down.length ? addSavedState(basis, failure) : failure

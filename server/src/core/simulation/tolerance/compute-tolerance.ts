@@ -11,6 +11,7 @@
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import { getReplicationKey } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
+import { assumeUnsureNodesDown } from '../assessment/down-node-impact.ts'
 import type { OutcomeBasis } from '../assessment/simulated-failure.ts'
 import { getSimulatedCluster } from '../assessment/simulated-failure.ts'
 import { listDependencies } from '../requests/dependencies.ts'
@@ -30,7 +31,12 @@ export function computeTolerance(
   options: ToleranceOptions = {},
 ): Tolerance {
   const request = options.withoutFailover ? { ...sent, failover: [] } : sent
-  return computeOnce({ ...options, basis, request }, failure)
+  const tolerance = computeOnce({ ...options, basis, request }, failure)
+  const worst = assumeUnsureNodesDown(basis)
+  if (!worst) return tolerance
+
+  const { size } = computeOnce({ ...options, basis: worst, request }, failure).mayFail
+  return findWeakest([tolerance, doubtFrom({ size })])
 }
 
 /** Many keyspaces have the same replication and the same clients. */

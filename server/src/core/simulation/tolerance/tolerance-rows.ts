@@ -4,7 +4,7 @@ import type { MinimalCutSets } from '../../analysis/cut-sets/failure-units.ts'
 import type { ResilienceRow } from '../../analysis/cut-sets/resilience-rows.ts'
 import { computeResilienceRowsTask, countToleratedUnits } from '../../analysis/cut-sets/resilience-rows.ts'
 import type { SimulationFilter } from '../../analysis/failure/failure-simulation.ts'
-import type { SimulatedCluster, SimulatedKeyspace } from '../../analysis/failure/simulated-cluster.ts'
+import type { SimulatedKeyspace } from '../../analysis/failure/simulated-cluster.ts'
 import { listDoubtedClusters } from '../../analysis/failure/simulated-cluster.ts'
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import { cutSetKinds } from '../../analysis/network/failure-kinds.ts'
@@ -15,7 +15,12 @@ import { isDeepEqual } from '../../collections/deep-equal.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Task } from '../../control-flow/task.ts'
-import { addDownNodes, findDownNodeIndexes, toRestartWorkload } from '../assessment/down-node-impact.ts'
+import {
+  addDownNodes,
+  assumeUnsureNodesDown,
+  findDownNodeIndexes,
+  toRestartWorkload,
+} from '../assessment/down-node-impact.ts'
 import type { OutcomeBasis } from '../assessment/simulated-failure.ts'
 import {
   getOutcomeKey,
@@ -86,11 +91,13 @@ export function* computeToleranceTable(
 
   // Keyspaces with the same replication share their rows, which are computed once.
   const distinct = selected.filter(({ name }) => alike.get(name) === name)
-  const computeRows = (cluster: SimulatedCluster) =>
-    computeResilienceRowsTask(cluster, distinct, filter, findDownNodeIndexes(basis))
+  const computeRows = (cluster = getSimulatedCluster(basis), state = basis) =>
+    computeResilienceRowsTask(cluster, distinct, filter, findDownNodeIndexes(state))
   const doubted = listDoubtedClusters(getSimulatedCluster(basis)).at(-1)?.cluster
-  const worst = new Map((doubted ? yield* computeRows(doubted) : []).map(row => [getOutcomeKey(row), row]))
-  const shared = (yield* computeRows(getSimulatedCluster(basis))).map(row =>
+  const unsure = assumeUnsureNodesDown(basis)
+  const worstRows = doubted || unsure ? yield* computeRows(doubted, unsure) : []
+  const worst = new Map(worstRows.map(row => [getOutcomeKey(row), row]))
+  const shared = (yield* computeRows()).map(row =>
     correctForState(basis, boundRow(basis, row, worst.get(getOutcomeKey(row))), distinct),
   )
 
@@ -132,7 +139,7 @@ function limitRow(basis: OutcomeBasis, row: ResilienceRow): ResilienceRow {
   return { ...row, smallestFatal, tolerates: { ...row.tolerates, racks: Math.min(0, row.tolerates.racks) } }
 }
 
-/** Turns the sizes that rest on a route in doubt into lower bounds. `worst` is the row without such routes. */
+/** Turns the sizes that rest on a route or node in doubt into lower bounds. `worst` is the row without them. */
 function boundRow(basis: OutcomeBasis, row: ResilienceRow, worst: ResilienceRow | undefined): ResilienceRow {
   if (!worst) return row
   const fields = toRowFields(basis, row.clientDatacenter, kind => {
