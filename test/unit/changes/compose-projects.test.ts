@@ -38,7 +38,18 @@ test('a new name that is not that of the folder renames the project', async () =
   expect(await diff('stack', 'stack', writeProject('name: shop'))).toContain('change/storage-replaced')
 })
 
+test.each([
+  ['the project', writeProject('name: shop')],
+  ['each volume', writeProject('', name => `{ name: shop_${name} }`)],
+])('at the root, %s cannot lose its name safely', async (_, named) => {
+  const output = await diff('.', '.', plain, named)
+  expect(output).toMatch(/error change\/storage-replaced: Node one may start without its data/)
+  expect(output).toContain('Revert this edit')
+})
+
 test.each<[string, Parameters<typeof diff>]>([
+  ['the project at the root gets a name', ['.', '.', writeProject('name: shop')]],
+  ['the folder has the name that is removed', ['shop', 'shop', plain, writeProject('name: shop')]],
   ['the file stays at the root', ['.', '.', `${plain}# edited\n`]],
   ['the folder keeps its last name', ['stack', 'ops/stack']],
   ['Compose gives both folders one name', ['My.Stack', 'mystack']],

@@ -97,13 +97,20 @@ function isSameStorage(a: StorageLocation, b: StorageLocation): boolean {
   if (a.path !== b.path) return false
   if (left.defaultProject !== undefined && right.defaultProject !== undefined)
     return left.defaultProject === right.defaultProject && left.name === right.name
-  return left.defaultProject === undefined ? mayBeCalled(right, left.name) : mayBeCalled(left, right.name)
+  // At the root, stating the project or a full name such as `shop_data` is the only way to keep a volume for certain.
+  if (left.defaultProject === '') return right.name.endsWith(`_${left.name}`)
+  return right.defaultProject !== '' && getFullName(left) === getFullName(right)
 }
 
-/** Stating the project, or a full name such as `shop_data`, is the way to keep a volume. */
-function mayBeCalled({ name, defaultProject }: MountedVolume, fullName: string): boolean {
-  if (defaultProject === undefined) return name === fullName
-  return defaultProject === '' ? fullName.endsWith(`_${name}`) : fullName === `${defaultProject}_${name}`
+const getFullName = ({ name, defaultProject }: MountedVolume): string =>
+  defaultProject === undefined ? name : `${defaultProject}_${name}`
+
+/** Finds the name that the checkout's folder must have, if a volume loses its stated name at the root. */
+export function findKeepingCheckout({ before, after }: BeforeAfter<StorageLocation>): string | undefined {
+  const [old, volume] = [before.volume, after.volume]
+  if (old?.kind !== 'volume' || old.defaultProject !== undefined || volume?.defaultProject !== '') return undefined
+  const suffix = `_${volume.name}`
+  return before.path === after.path && old.name.endsWith(suffix) ? old.name.slice(0, -suffix.length) : undefined
 }
 
 /** Finds the first directory whose storage differs. The data directories come before the commit log. */

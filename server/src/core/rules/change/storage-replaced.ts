@@ -1,5 +1,6 @@
 import {
   describeStorageChange,
+  findKeepingCheckout,
   findStorageChange,
   isPersistent,
   listStatefulSetRejections,
@@ -115,13 +116,15 @@ function describeChange(pair: BeforeAfter<Node>, { setting, before, after }: Sto
   const helpWithoutOldVolume = isPersistent(after)
     ? `One node at a time, ${moveFiles}`
     : `Put ${after.directory} on a persistent volume, and copy the files there before you recreate the ${unit}`
+  const checkout = findKeepingCheckout({ before, after })
   return {
-    headline: text`Node ${pair.after} will start without its ${contents} when its ${unit} is recreated`,
+    headline: text`Node ${pair.after} ${checkout ? 'may' : 'will'} start without its ${contents} when its ${unit} is recreated`,
     detail: joinSentences(
       `The files are currently in ${oldStorage}.`,
       oldStorage === newStorage
         ? `After this edit, ${after.directory} will no longer point to those files.`
         : `This edit switches ${after.directory} to ${newStorage}, but does not copy the files.`,
+      checkout && `That is the same volume only if Compose runs in a folder named ${code(checkout)}.`,
       !isPersistent(after) && `Anything written to ${after.directory} will be lost when the ${unit} is deleted.`,
       isRejected && 'Kubernetes will reject this edit of the StatefulSet. Do not recreate the StatefulSet to force it.',
       isPersistent(before) && isPersistent(after) && `To move the files, work on one node at a time: ${moveFiles}.`,
