@@ -57,6 +57,33 @@ describe('an edit that adds a datacenter and replicates to it', () => {
   })
 })
 
+describe('a new datacenter whose steps cannot be written', () => {
+  const byInterface = (files: Files): Files =>
+    Object.fromEntries(
+      Object.entries(files).map(([path, text]) => [
+        path,
+        text?.replace(/(listen|rpc)_address: .*/g, '$1_interface: eth0'),
+      ]),
+    )
+  const withoutYaml = (files: Files): Files =>
+    Object.fromEntries(Object.entries(files).filter(([path]) => !path.endsWith('cassandra.yaml')))
+  const sharedYaml = { 'prod/cassandra.yaml': byInterface(production)['prod/oslo/prod-oslo1/cassandra.yaml'] }
+
+  describe.each([
+    ['the nodes have no known address', byInterface(production), byInterface(newNodes)],
+    ['the nodes share a cassandra.yaml', { ...withoutYaml(production), ...sharedYaml }, withoutYaml(newNodes)],
+  ])('because %s', (_, base, nodes) => {
+    test('is out of order if it gets its replicas at once', async () => {
+      expect(await run(base, { ...nodes, ...newReplicas }, 'diff')).toContain('change/steps-out-of-order')
+    })
+
+    test('is in order if its nodes come first', async () => {
+      expect(await run(base, nodes, 'diff')).not.toContain('change/steps-out-of-order')
+      expect(await run({ ...base, ...nodes }, newReplicas, 'diff')).not.toContain('change/steps-out-of-order')
+    })
+  })
+})
+
 test('a plan that is refused does not invite its next step', async () => {
   expect(await run({ ...production, ...variableFactor }, newNodes, 'diff')).not.toContain('The next step is')
 })

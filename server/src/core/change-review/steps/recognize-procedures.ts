@@ -109,7 +109,7 @@ function* matchProcedure(
   const newState = omitOldKeyspaces({ snapshot: after, cluster: change.after, typed })
   const result = getProcedure(name).plan(request, start)
   const applied = result.ok && (yield* applySteps(result.value.steps, start, request))
-  if (!applied) return undefined
+  if (!applied) return recognizeWithoutSteps({ name, request }, change)
 
   const outline = result.value
   const match = yield* matchSteps(start.snapshot, applied, createEdit(before, after, change.before))
@@ -155,6 +155,12 @@ function* matchProcedure(
       return end === after ? undefined : end
     }),
   }
+}
+
+/** The steps cannot be written for every layout, such as nodes that share their files. A wrong order may still show. */
+function recognizeWithoutSteps({ name, request }: Request, change: ChangedCluster): RecognizedProcedure | undefined {
+  const disorder = getProcedure(name).findDisorder?.(change, request)
+  return disorder && { ...disorder, name, isOutOfOrder: true, steps: [], getEndState: () => undefined }
 }
 
 /** A plan alters a keyspace that only saved output has without a file, so old output cannot show that it did not. */
