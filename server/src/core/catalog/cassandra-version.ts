@@ -45,6 +45,9 @@ export function isSince(series: VersionSeries, first: VersionSeries): boolean {
   return compareSeries(series, first) >= 0
 }
 
+/** The cluster metadata service takes the place of gossip for the ring and the schema. */
+export const hasMetadataService = (series: VersionSeries): boolean => isSince(series, '6.0')
+
 export function isSeriesBefore(series: VersionSeries, end: VersionSeries): boolean {
   return compareSeries(series, end) < 0
 }

@@ -1,6 +1,6 @@
 /** The work of a first start, in its order: the tunnels, the files, the nodes, the roles and the schema. */
 
-import { isSince } from '../catalog/cassandra-version.ts'
+import { hasMetadataService } from '../catalog/cassandra-version.ts'
 import { formatCqlIdentifier } from '../catalog/cql-keywords.ts'
 import { replicatedSystemKeyspaces } from '../catalog/cql-replication.ts'
 import { unique } from '../collections/lists.ts'
@@ -72,7 +72,7 @@ export function listStartSteps(
       isByHand && label(describeFiles(cluster), { topic: 'node-files' }),
       label(describeStart(cluster, order, isByHand), { topic: 'start' }),
       order.length > 1 &&
-        isSince(version.series, '6.0') && {
+        hasMetadataService(version.series) && {
           text: `Run ${code(reconfigure)}. Until then, one node holds the cluster metadata.`,
           commands: [reconfigure],
         },

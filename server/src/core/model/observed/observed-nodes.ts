@@ -12,6 +12,7 @@ import type { Node, NodeLocation } from '../node/node.ts'
 import type { NodeDraft } from '../node/node-draft.ts'
 import { createDraft, emptyNodeConfig } from '../node/node-draft.ts'
 import type { JoinedCluster } from './joined-cluster.ts'
+import { listSettingsOutputs } from './observed-settings.ts'
 
 /** Creates drafts for the nodes that no file declares. Each is named after its address. */
 export function createObservedDrafts(
@@ -114,6 +115,6 @@ export function toRunningNode(node: Node): Node {
     partitioner,
     tokenCount,
     tokens: toFact(observed.tokens, tokens),
-    runningSettings: [observed.tableSettings, observed.logSettings].filter(output => output !== undefined),
+    runningSettings: listSettingsOutputs(observed),
   }
 }

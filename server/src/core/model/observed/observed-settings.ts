@@ -11,10 +11,15 @@ import {
   getEffectiveSetting,
   type SettingValue,
 } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
+import type { ObservedNode } from './observed.ts'
 
 const indexSettings = memoize(
   ({ settings }: SettingsOutput) => new Map(settings.map(setting => [setting.name.value, setting])),
 )
+
+/** Lists the outputs that show the settings of a node. The first takes precedence. */
+export const listSettingsOutputs = (observed: ObservedNode | undefined): readonly SettingsOutput[] =>
+  [observed?.tableSettings, observed?.logSettings].filter(output => output !== undefined)
 
 /** Finds a setting as printed, under its newest name if the output has several. Old names have rounded values. */
 export function findPrintedSetting(

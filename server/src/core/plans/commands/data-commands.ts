@@ -3,7 +3,7 @@
  * data-safety check sees what the operator will run.
  */
 
-import { isSince } from '../../catalog/cassandra-version.ts'
+import { hasMetadataService } from '../../catalog/cassandra-version.ts'
 import type { DataOperation } from '../../changes/data-operation.ts'
 import { quoteShellWord } from '../../format/escape.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
@@ -156,7 +156,7 @@ export function listRemoveNodeActions(
   isForced: boolean,
   hostIds: PlanRequest['hostIds'],
 ): readonly PlanStepAction[] {
-  const hasMetadataService = isSince(cluster.version.series, '6.0')
+  const hasService = hasMetadataService(cluster.version.series)
   const build = (group: readonly Node[], on: string, hostId: string): PlanStepAction => ({
     kind: 'run',
     on,
@@ -164,10 +164,10 @@ export function listRemoveNodeActions(
     verify: joinSentences(
       `${code(nodetoolCommands.status)} no longer lists the dead node.`,
       '`nodetool removenode status` shows the progress.',
-      !hasMetadataService && 'The command also succeeds if a stream fails, so never skip the repair.',
+      !hasService && 'The command also succeeds if a stream fails, so never skip the repair.',
     ),
     // `force` drops every leaving node, also one that is being decommissioned (forceRemoveCompletion).
-    retry: hasMetadataService
+    retry: hasService
       ? "If it fails, run `nodetool abortremovenode --node HOST_ID` with the dead node's ID, and repeat the command."
       : 'If it still waits although no node streams or shows as UL, run `nodetool removenode force` on the same node.',
     undo: 'A removed node can join again only with empty data directories.',

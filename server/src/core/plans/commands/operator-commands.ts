@@ -3,7 +3,7 @@
  * quoted. test/conformance/nodetool records the nodetool commands and options of each version, and tests check plans
  * against it.
  */
-import { isSince } from '../../catalog/cassandra-version.ts'
+import { hasMetadataService, isSince } from '../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { quoteShellWord } from '../../format/escape.ts'
 
@@ -33,7 +33,7 @@ export function getReloadSeedsCommand(series: VersionSeries): string | undefined
  * for versions without that service.
  */
 export function getCmsInitializeCommand(series: VersionSeries): string | undefined {
-  return isSince(series, '6.0') ? 'nodetool cms initialize' : undefined
+  return hasMetadataService(series) ? 'nodetool cms initialize' : undefined
 }
 
 /** Returns the command that lists connected clients, or undefined for versions without one. */

@@ -1,6 +1,6 @@
 /** The steps that the removal of a live datacenter and of a dead one have in common. */
 
-import { isSince } from '../../catalog/cassandra-version.ts'
+import { hasMetadataService, isSince } from '../../catalog/cassandra-version.ts'
 import { quoteShellWord } from '../../format/escape.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
@@ -32,6 +32,7 @@ import {
 import { checkKeyspacesKnown, listAssumedAuthPreconditions } from '../safety/data-preconditions.ts'
 import { listUndoActions } from '../safety/step-actions.ts'
 import { stableRingPrecondition } from '../steps/cluster-checks.ts'
+import { groupByForce } from './decommission-actions.ts'
 import { draftNodeRemoval, listRetireActions } from './leaving-steps.ts'
 
 export interface DatacenterRemoval {
@@ -194,7 +195,7 @@ function listDeadPreconditions({ start: { cluster } }: DatacenterRemoval): reado
   return [
     ...(findLoginWorkload(cluster) ? [{ description: login }] : []),
     ...listAssumedAuthPreconditions(cluster),
-    ...(isSince(cluster.version.series, '6.0') ? [cms] : []),
+    ...(hasMetadataService(cluster.version.series) ? [cms] : []),
   ]
 }
 
@@ -208,7 +209,7 @@ function adaptAlterToDeadNodes(action: PlanStepAction, removal: DatacenterRemova
     { kind: 'do', instruction: 'Only if the nodes are up again within gc_grace_seconds:' },
     ...listUndoActions([action]),
   ]
-  if (isSince(series, '6.0')) return { ...action, undo }
+  if (hasMetadataService(series)) return { ...action, undo }
   const delay = 'Expect cqlsh to take about 25 s for each statement, and to warn of a "schema version mismatch".'
   const retry = joinSentences(
     'If the dead nodes were shut down cleanly,',
@@ -222,7 +223,7 @@ function adaptAlterToDeadNodes(action: PlanStepAction, removal: DatacenterRemova
 /** Creates the step that moves the cluster metadata service out of the datacenter, in versions that have one. */
 export function listCmsSteps(removal: DatacenterRemoval): readonly PlanStep[] {
   const { start, datacenter } = removal
-  if (!isSince(start.cluster.version.series, '6.0')) return []
+  if (!hasMetadataService(start.cluster.version.series)) return []
   const factors = listCmsReplicationFactors({ ...start.cluster, datacenters: listRemainingDatacenters(removal) })
   return [
     {
@@ -255,12 +256,8 @@ export function createLeaveStep(removal: DatacenterRemoval, { listActions, ...st
   const isForced = hasLastingAuthReplica(removal)
   const computeAuthFactors = (cluster: Cluster) =>
     computeFactorsWithout(cluster, removal, isForced ? [authKeyspaceName] : [])
-  const forcesLastNode = isForced && (!isDead || isSince(removal.start.cluster.version.series, '6.0'))
-  const unforced = forcesLastNode ? nodes.slice(0, -1) : nodes
-  const groups = [
-    { nodes: unforced, isForced: false },
-    { nodes: nodes.slice(unforced.length), isForced: true },
-  ].filter(group => group.nodes.length > 0)
+  const forcesLastNode = isForced && (!isDead || hasMetadataService(removal.start.cluster.version.series))
+  const groups = groupByForce(nodes, Number(forcesLastNode))
 
   return {
     ...step,

@@ -1,6 +1,6 @@
 /** The decommission of nodes, and the two ways on from one that is interrupted. */
 
-import { isSince } from '../../catalog/cassandra-version.ts'
+import { hasMetadataService } from '../../catalog/cassandra-version.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatDecommission } from '../../simulation/recovery/leaving-nodes.ts'
@@ -18,33 +18,43 @@ interface Decommission {
   readonly on?: string
 }
 
+/** Splits nodes that leave in order, of which only the last `forcedCount` need `--force`. No group is empty. */
+export function groupByForce<T>(
+  nodes: readonly T[],
+  forcedCount: number,
+): readonly { readonly nodes: readonly T[]; readonly isForced: boolean }[] {
+  const unforced = Math.max(0, nodes.length - forcedCount)
+  return [
+    { nodes: nodes.slice(0, unforced), isForced: false },
+    { nodes: nodes.slice(unforced), isForced: true },
+  ].filter(group => group.nodes.length > 0)
+}
+
 /** Clears the record of every node once, and decommissions the groups in order. An Undo has no Undo to refer to. */
 export function listDecommissionActions(
   cluster: Cluster,
   groups: readonly Decommission[],
   { isUndo = false } = {},
 ): readonly PlanStepAction[] {
-  const commands = groups
-    .filter(({ nodes }) => nodes.length > 0)
-    .map(
-      ({ nodes, isForced, on = formatNodes(nodes) }): PlanStepAction => ({
-        kind: 'run',
-        on: `${on}${nodes.length === 1 ? '' : ', one at a time'}`,
-        command: formatDecommission(isForced),
-        verify: `On another node, ${code(nodetoolCommands.status)} no longer lists it.`,
-        retry: describeRetry(cluster, isUndo),
-        retryData: [{ kind: 'forget-ranges', record: 'sent' }],
-        undo: listWayBack(cluster, listNames(nodes)),
-        isIrreversible: true,
-        data: { kind: 'decommission', nodes: listNames(nodes), isForced },
-      }),
-    )
+  const commands = groups.map(
+    ({ nodes, isForced, on = formatNodes(nodes) }): PlanStepAction => ({
+      kind: 'run',
+      on: `${on}${nodes.length === 1 ? '' : ', one at a time'}`,
+      command: formatDecommission(isForced),
+      verify: `On another node, ${code(nodetoolCommands.status)} no longer lists it.`,
+      retry: describeRetry(cluster, isUndo),
+      retryData: [{ kind: 'forget-ranges', record: 'sent' }],
+      undo: listWayBack(cluster, listNames(nodes)),
+      isIrreversible: true,
+      data: { kind: 'decommission', nodes: listNames(nodes), isForced },
+    }),
+  )
   return [...listForgetRangesActions('sent', cluster.version.series), ...commands]
 }
 
 /** Since 6.0, a node that restarts is still leaving. */
 const describeAbort = ({ version }: Cluster): string =>
-  isSince(version.series, '6.0') ? ', and run `nodetool abortdecommission` on it' : ''
+  hasMetadataService(version.series) ? ', and run `nodetool abortdecommission` on it' : ''
 
 /** A lost terminal does not stop a decommission, and 3.11 accepts a second one beside it. */
 const describeRetry = (cluster: Cluster, isUndo: boolean): string =>

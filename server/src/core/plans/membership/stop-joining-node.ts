@@ -5,7 +5,7 @@
  * streaming: a node may join the ring first and exit afterward (measured on 5.0.9).
  */
 
-import { isSince } from '../../catalog/cassandra-version.ts'
+import { hasMetadataService } from '../../catalog/cassandra-version.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { nodetoolCommands } from '../commands/operator-commands.ts'
@@ -15,12 +15,12 @@ export type JoinKind = 'bootstrap' | 'same-address' | 'new-address'
 
 /** Before 6.0, a node that keeps the address gets no writes while it streams (StorageService.prepareToJoin). */
 export const isHibernating = ({ version }: Cluster, kind: JoinKind): boolean =>
-  kind === 'same-address' && !isSince(version.series, '6.0')
+  kind === 'same-address' && !hasMetadataService(version.series)
 
 /** The other nodes drop a silent joining node after `cassandra.failed_bootstrap_timeout_ms`, but not since 6.0. */
 function describeCost(cluster: Cluster, kind: JoinKind): string {
   if (isHibernating(cluster, kind)) return 'Stopping the new node leaves the cluster as it was with the dead node.'
-  const duration = isSince(cluster.version.series, '6.0') ? 'until you abort its join' : 'for up to 5 minutes'
+  const duration = hasMetadataService(cluster.version.series) ? 'until you abort its join' : 'for up to 5 minutes'
   if (kind === 'bootstrap')
     return joinSentences(
       `If the new node stops, writes to its ranges that cannot spare a replica fail ${duration}.`,
@@ -38,7 +38,7 @@ export function describeStop(cluster: Cluster, kind: JoinKind): string {
   const status = `${code(nodetoolCommands.status)} on another node`
   // With the address of the dead node, `nodetool status` shows DN in either case.
   const sign = kind === 'same-address' ? 'its log has "Bootstrap completed"' : `${status} shows it as DN`
-  const unlist = isSince(cluster.version.series, '6.0')
+  const unlist = hasMetadataService(cluster.version.series)
     ? 'run `nodetool abortbootstrap --ip ITS_ADDRESS` on another node, and '
     : kind !== 'same-address' && 'wait until it is no longer listed, and '
   return joinSentences(

@@ -3,7 +3,7 @@
  * replicas are dropped first, which also makes QUORUM available again.
  */
 
-import { isSince } from '../../catalog/cassandra-version.ts'
+import { hasMetadataService } from '../../catalog/cassandra-version.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
@@ -49,7 +49,7 @@ export function planDeadDatacenterRemoval(
           'A new node cannot join if it takes over a token range from a dead node.',
           'That can happen in any keyspace that uses SimpleStrategy.',
           // MigrationCoordinator.awaitSchemaRequests waits for every schema version in gossip.
-          !isSince(start.cluster.version.series, '6.0') &&
+          !hasMetadataService(start.cluster.version.series) &&
             'A new node may also time out, because it waits for the old schema version that the dead nodes had.',
         ),
       }),

@@ -1,6 +1,6 @@
 /** Preconditions that the procedures which move data have in common. */
 
-import { isSince } from '../../catalog/cassandra-version.ts'
+import { hasMetadataService } from '../../catalog/cassandra-version.ts'
 import { listUnknownKeyspaces } from '../../changes/unknown-replication.ts'
 import { mentionPlan } from '../../format/commands.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
@@ -99,7 +99,7 @@ export function listOversizedSimpleKeyspaces({ keyspaces }: Cluster, nodeCount: 
 
 /** A member of the cluster metadata service hands over its role before it leaves (ReconfigureCMS). */
 export function listCmsPreconditions({ version }: Cluster, node: string): readonly PlanPrecondition[] {
-  if (!isSince(version.series, '6.0')) return []
+  if (!hasMetadataService(version.series)) return []
   const description = joinSentences(
     'A majority of the members of the cluster metadata service is up.',
     `If node ${node} is a member, its datacenter must have another live node that is not a member yet.`,

@@ -7,7 +7,7 @@
  * - A node whose decommission may have failed is emptied only if it is no longer listed.
  */
 
-import { isSince } from '../../catalog/cassandra-version.ts'
+import { hasMetadataService } from '../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { DataOperation } from '../../changes/data-operation.ts'
 import type { ReplicaLayout } from '../../changes/replica-layout.ts'
@@ -32,7 +32,7 @@ export const assumeStreamHistory = (layout: ReplicaLayout): StreamHistory => ({
 })
 
 /** Before 6.0, the other nodes drop a silent joining node, and send it neither writes nor hints (Gossiper). */
-export const forgetsJoiningNodes = (series: VersionSeries): boolean => !isSince(series, '6.0')
+export const forgetsJoiningNodes = (series: VersionSeries): boolean => !hasMetadataService(series)
 
 /** Takes an action. `failures` describes how it, or its Retry or Undo after an interruption, can lose rows. */
 export function advanceStreamHistory(

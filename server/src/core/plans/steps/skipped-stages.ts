@@ -4,8 +4,9 @@ import { joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getRawNodeSetting } from '../../model/node/setting.ts'
-import { findPrintedSetting } from '../../model/observed/observed-settings.ts'
+import { findPrintedSetting, listSettingsOutputs } from '../../model/observed/observed-settings.ts'
 import { knownValue } from '../../source/fact.ts'
+import { toSimpleClassName } from '../../validation/cassandra-yaml/settings/raw-setting.ts'
 import { hasEdits, type PlannedStep } from '../plan.ts'
 import type { PlanPrecondition, PlanStep } from '../procedure.ts'
 
@@ -16,11 +17,10 @@ export const changesNothing = ({ edit }: PlanStep, step: PlannedStep): boolean =
   step.actions.every(({ kind, purpose }) => kind === 'restart' || purpose === 'reload-seeds')
 
 function runsWithSetting(node: Node, name: string): boolean {
-  const outputs = [node.observed?.tableSettings, node.observed?.logSettings].filter(output => output !== undefined)
+  const outputs = listSettingsOutputs(node.observed)
   const [running] = outputs.flatMap(output => findPrintedSetting(output, name)?.value.value ?? [])
   const written = knownValue(getRawNodeSetting(node, name))
-  // A class may be printed with its package.
-  return running !== undefined && written !== undefined && `.${running}`.endsWith(`.${written}`)
+  return running !== undefined && written !== undefined && toSimpleClassName(running) === toSimpleClassName(written)
 }
 
 /** Turns the Verify of a skipped restart into a check before the next step. It also proves the stages before it. */

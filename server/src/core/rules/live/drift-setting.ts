@@ -4,7 +4,7 @@ import { bulletList, code, joinParagraphs, joinSentences } from '../../format/me
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeSettingName, getRawNodeSetting, getSetting } from '../../model/node/setting.ts'
-import { findObservedSetting, findPrintedSetting } from '../../model/observed/observed-settings.ts'
+import { findObservedSetting, findPrintedSetting, listSettingsOutputs } from '../../model/observed/observed-settings.ts'
 import { type Known, knownValue } from '../../source/fact.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import type { SettingsOutput } from '../../syntax/saved-output/saved-output.ts'
@@ -82,7 +82,7 @@ seed_provider:
   fixed: { replace: 'max_hint_window: 3h', with: 'max_hint_window: 600000ms' },
   *check({ nodes }) {
     for (const node of nodes) {
-      const outputs = [node.observed?.tableSettings, node.observed?.logSettings].filter(output => output !== undefined)
+      const outputs = listSettingsOutputs(node.observed)
       if (!node.yaml?.root) continue
       const printedNames = outputs.flatMap(({ settings }) => settings.map(({ name }) => name.value))
       const names = printedNames.filter(name => !name.includes('.') && acceptsSetting(node.version.series, name))

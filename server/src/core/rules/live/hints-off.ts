@@ -4,7 +4,7 @@ import { joinParagraphs, joinSentences, numberedList } from '../../format/messag
 import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
-import { findObservedSetting } from '../../model/observed/observed-settings.ts'
+import { findObservedSetting, listSettingsOutputs } from '../../model/observed/observed-settings.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -60,7 +60,7 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
 `,
   *check(cluster) {
     for (const node of listObservedNodes(cluster)) {
-      const outputs = [node.observed?.tableSettings, node.observed?.logSettings].filter(output => output !== undefined)
+      const outputs = listSettingsOutputs(node.observed)
       const setting = node.yaml ? undefined : findObservedSetting(outputs, 'hinted_handoff_enabled')
       if (setting?.value !== false || !setting.span) continue
       yield {

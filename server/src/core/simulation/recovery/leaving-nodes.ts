@@ -1,6 +1,6 @@
 /** The commands that take nodes out of the ring, in the form that Cassandra accepts. Plans and advice share them. */
 
-import { isSince } from '../../catalog/cassandra-version.ts'
+import { hasMetadataService, isSince } from '../../catalog/cassandra-version.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -60,7 +60,7 @@ export const formatDecommission = (isForced: boolean): string => `nodetool decom
 
 /** Before 6.0, removenode does not check replication factors. Since then, it needs `--force` like a decommission. */
 export const formatRemoveNode = ({ version }: Cluster, isForced: boolean, hostId: string): string =>
-  `nodetool removenode ${isForced && isSince(version.series, '6.0') ? '--force ' : ''}${hostId}`
+  `nodetool removenode ${isForced && hasMetadataService(version.series) ? '--force ' : ''}${hostId}`
 
 /** Follows all advice to decommission outside a plan, because a second attempt skips ranges. It has no final period. */
 export const interruptedDecommissionAdvice =

@@ -1,7 +1,7 @@
 /** What Foretell says about the cluster metadata service of Cassandra 6.0, whose members it does not simulate. */
 
 import { summarizeFailure } from '../../analysis/failure/failure-summary.ts'
-import { isSince } from '../../catalog/cassandra-version.ts'
+import { hasMetadataService } from '../../catalog/cassandra-version.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { GateInput } from '../verdict/outage-gate.ts'
 
@@ -11,7 +11,7 @@ export const lostMetadataMajority =
 /** Requests do not need the service, so their verdict stands. */
 export function describeMetadataLoss({ subject, failure }: GateInput): string | undefined {
   const { cluster } = subject.scenario
-  if (!isSince(cluster.version.series, '6.0')) return undefined
+  if (!hasMetadataService(cluster.version.series)) return undefined
 
   const { topology, network } = getClusterAnalysisInput(cluster)
   const { datacenters } = summarizeFailure(topology, network, failure)
