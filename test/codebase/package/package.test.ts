@@ -74,7 +74,7 @@ test('the example in docs/library.md compiles in strict mode and prints the expe
 test('contains only the files that package.json lists', () => {
   const { files } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { files: readonly string[] }
   const topLevelEntries = readdirSync(getInstallPath()).sort()
-  const declaredEntries = files.map(file => file.split('/')[0]!)
+  const declaredEntries = files.filter(file => !file.startsWith('!')).map(file => file.split('/')[0]!)
   expect(topLevelEntries).toEqual([...new Set([...declaredEntries, 'LICENSE', 'README.md', 'package.json'])].sort())
 })
 

@@ -37,7 +37,7 @@ const shapes = [3, 8, 40, 200]
 /** Stands in for VS Code, and shows the answer. */
 async function show(message: MessageToWhatIfPage): Promise<void> {
   await page.goto('about:blank')
-  const host = 'acquireVsCodeApi = () => ({ postMessage() {}, setState() {} })'
+  const host = 'acquireVsCodeApi = () => ({ postMessage() {}, getState() {}, setState() {} })'
   await page.setContent(
     `<!DOCTYPE html><style>${assets.style}</style><main></main><script>${host};${assets.script}</script>`,
   )

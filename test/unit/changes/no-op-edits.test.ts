@@ -26,9 +26,15 @@ describe('reports nothing for any no-op edit', () => {
   test('JVM files with a mistake and without a node', () =>
     expectNoChanges(['east', 'west'].map(site => ({ path: `${site}/jvm-server.options`, text: '-Xmx4G\n' }))))
   describeFixturesAndCorpus('repositories', collection => {
-    test.each(share(collection.readRepositories()))('$name', ({ files }) => expectNoChanges(files))
+    test.each(share(collection.readRepositories()))('$name', ({ files }) => expectNoChanges(nameProject(files)))
   })
 })
+
+/** A Compose project that leaves the root gets other volumes. One in a folder keeps them, because its folder moves along. */
+function nameProject(files: readonly SourceFile[]): readonly SourceFile[] {
+  const hasProjectAtRoot = files.some(({ path }) => /^[^/]*compose[^/]*\.ya?ml$/.test(path))
+  return hasProjectAtRoot ? files.map(file => ({ ...file, path: `project/${file.path}` })) : files
+}
 
 function expectNoChanges(files: readonly SourceFile[], isFullyModeled = false): void {
   const workspace = createWorkspace({ today: '2026-06-01' })
