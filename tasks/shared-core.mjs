@@ -17,7 +17,7 @@ const inCore = ({ resolveDir, path }) =>
 export const coreFrom = expression => ({
   name: 'core-from',
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^\.\.\/core\/.*\.ts$/ }, asked => ({ namespace: 'core', path: inCore(asked) }))
+    onResolve({ filter: /^(?:\.\.\/)+core\/.*\.ts$/ }, asked => ({ namespace: 'core', path: inCore(asked) }))
     onLoad({ namespace: 'core', filter: /./ }, ({ path }) => ({
       contents: `module.exports = ${expression}[${JSON.stringify(path)}]`,
     }))

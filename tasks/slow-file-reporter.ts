@@ -7,7 +7,7 @@ const slowShare = 0.03
 
 /** These stay however long they take: the rules' examples, secrets, injection and the layers. */
 const essentialPattern =
-  /^(?:properties\/rules|scenarios\/secrets\/|unit\/cli\/output-injection|codebase\/architecture)/
+  /^(?:properties\/rules|scenarios\/secrets\/|unit\/cli\/formats\/output-injection|codebase\/architecture)/
 
 export function describeSlowFiles(millisByName: ReadonlyMap<string, number>): string | undefined {
   // In a run of a few files, each has a large share.

@@ -137,7 +137,7 @@ function findLines(paths: readonly string[], pattern: RegExp, read: (path: strin
 }
 
 test('a plan cannot import an evaluator', () => {
-  const imported = { specifier: '../analysis/cut-sets/resilience-rows.ts', isTypeOnly: false }
+  const imported = { specifier: '../../analysis/cut-sets/resilience-rows.ts', isTypeOnly: false }
   expect(checkImport('server/src/core/plans/safety/step-tolerance.ts', imported)).toContain('computeTolerance')
 })
 

@@ -17,7 +17,7 @@ interface BundleLimits {
 const nodeBuiltinPattern = /^(?:node:)?[a-z_/]+8?$/
 /** The extension contains the tests of file names, but no parser of YAML, no catalog and no analysis. */
 const analysisInputPattern =
-  /node_modules\/(?:yaml|zod)\/|server\/src\/core\/(?!(?:cache|collections|format|source|strings|syntax)\/|catalog\/versions\/version-series\.ts|reports\/(?:map-nodes|what-if\/(?:carry-failure|place-question))\.ts)/
+  /node_modules\/(?:yaml|zod)\/|server\/src\/core\/(?!(?:cache|collections|format|source|strings|syntax)\/|catalog\/versions\/version-series\.ts|reports\/(?:map\/map-nodes|what-if\/(?:carry-failure|place-question))\.ts)/
 
 const bundles: Readonly<Record<string, BundleLimits>> = {
   cli: {
@@ -27,7 +27,7 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
   },
   command: {
     file: 'dist/foretell.cjs',
-    forbiddenInputs: /node_modules|server\/src\/(?!entry\/|cli\/command-names\.ts)/,
+    forbiddenInputs: /node_modules|server\/src\/(?!entry\/|cli\/arguments\/command-names\.ts)/,
     allowedExternals: nodeBuiltinPattern,
   },
   core: {

@@ -5,7 +5,7 @@ import { findPrivateLimits } from './find-private-limits.ts'
 import { harmlessLimits } from './harmless-limits.ts'
 
 const readerPattern =
-  /^(?:source|syntax|deployments|project-config|model|workspace|change-review\/coverage|entry)\/|^(?:lsp\/read-files|cli\/load-workspace|client\/src\/(?:client-files|workspace-detection))$/
+  /^(?:source|syntax|deployments|project-config|model|workspace|change-review\/coverage|entry)\/|^(?:lsp\/files\/read-files|cli\/input\/load-workspace|client\/src\/(?:client-files|workspace-detection))$/
 
 test('every limit in a reader is in source/limits.ts, or is known to be harmless', () => {
   const found = productFiles.flatMap(path => {

@@ -80,8 +80,8 @@ export interface FinalizeFindingsContext {
 }
 
 /**
- * Takes findings through the phases that docs/internals.md lists, up to their grouping. `lineFindings` neither supersede
- * others nor are superseded.
+ * Takes findings through the phases that docs/internals.md lists, up to their grouping. `lineFindings` neither
+ * supersede others nor are superseded.
  */
 export function finalizeFindings(
   rawFindings: readonly RawFinding[],
