@@ -55,8 +55,7 @@ for (const [name, run] of Object.entries(parts)) {
   const { node_shared: isShared, node_use_node_snapshot: hasSnapshot } = process.config.variables
   const nodeBuild = `${isShared ? 'shared' : 'static'} build ${hasSnapshot ? 'with' : 'without'} a startup snapshot`
   const machine = `Node ${process.version} (${nodeBuild}) on ${cpus().length} × ${cpus()[0].model.trim()}`
-  if (isOnPage)
-    printed.push(`| \`${name}\` | ${Math.ceil((performance.now() - start) / 60_000)} min |`, `| Machine | ${machine} |`)
+  printed.push(`| \`${name}\` | ${Math.ceil((performance.now() - start) / 60_000)} min |`, `| Machine | ${machine} |`)
   console.log(printed.join('\n'))
   if (!process.env.UPDATE || !isOnPage) continue
   const lines = readPage()

@@ -1,6 +1,6 @@
 /**
- * What the benchmarks of docs/benchmarks.md share. They print their results as rows of its tables, and tasks/bench.mjs
- * copies each row over the one with the same first cell.
+ * What the benchmarks share. They print their results as rows of a table. For the parts that docs/benchmarks.md lists,
+ * tasks/bench.mjs copies each row over the one with the same first cell.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'

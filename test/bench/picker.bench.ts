@@ -26,6 +26,7 @@ async function measureRows(folder: string): Promise<readonly number[]> {
   return [first, typed, worst]
 }
 
+console.log('| CPU time | Open the map | A typed node, `for 6h` | The worst failure of each kind |')
 for (const nodes of [6, 1000]) {
   const folder = workspaceOf(nodes, true)
   const runs: (readonly number[])[] = []

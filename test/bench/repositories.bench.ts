@@ -66,6 +66,7 @@ async function measure(folder: string): Promise<readonly number[]> {
 }
 
 const { REPOSITORIES: parent } = process.env
+console.log('| Checkout | `check`, CPU time | `check`, peak memory | First warning | Longest wait | Whole load |')
 for (const name of parent ? readdirSync(parent).filter(entry => !entry.startsWith('.')) : []) {
   const results: (readonly number[])[] = []
   for (let round = 0; round < rounds; round++) results.push(await measure(resolve(parent!, name)))

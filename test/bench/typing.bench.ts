@@ -91,6 +91,7 @@ function findLargest(folder: string, pattern: RegExp): string | undefined {
 }
 
 const monorepo = writeBenchFolder('typing', monorepoFiles)
+console.log('| Typing in | Median completion | Ratio | Longest completion | Ratio | Median hover | Ratio |')
 await printRow('A template among 30 inventories and 150 playbooks', writeSharedRoles(), template)
 await printRow('A template in the monorepo', monorepo, `infra/${template}`)
 await printRow('A migration in the monorepo', monorepo, 'services/service0/db/store0_0/V1__step.cql')

@@ -6,7 +6,9 @@ import { listSourceFiles, readSource, repositoryRoot } from '../../support/sourc
 
 const pages = [
   ...readdirSync(repositoryRoot).filter(name => name.endsWith('.md')),
-  ...['docs', 'samples', 'client', 'test/conformance', 'test/lab'].flatMap(folder => listSourceFiles(folder, /\.md$/)),
+  ...['docs', 'samples', 'client', 'test/bench', 'test/conformance', 'test/lab'].flatMap(folder =>
+    listSourceFiles(folder, /\.md$/),
+  ),
 ]
 
 const removeCodeBlocks = (text: string): string => text.replace(/^ *(`{3,})[\s\S]*?^ *\1$/gm, '')
