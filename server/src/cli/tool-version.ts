@@ -1,3 +1,3 @@
 /** The version of Foretell. A test checks that it matches package.json. */
 
-export const toolVersion = '0.13.0'
+export const toolVersion = '0.14.0'
