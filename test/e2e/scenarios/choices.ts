@@ -17,7 +17,7 @@ export function write(folder: string): void {
 
 export async function run({ editor, folder, step, picture, status }: Stage): Promise<void> {
   const { page, openFile, openQuickFix, runCommand } = editor
-  const rows = page.locator('.markers-panel .monaco-list-row', { hasText: /\((?:drift|change|jvm|mtu)\// })
+  const rows = page.locator('.markers-panel .monaco-list-row', { hasText: /(?:drift|change|jvm|mtu)\/[a-z]/ })
   const focused = page.locator('.action-widget .monaco-list-row.focused')
 
   const expectRows = async (...texts: readonly (string | RegExp)[]) => {
