@@ -40,16 +40,19 @@ export async function runSampleStep(
   if (!folder) return openSample(extensionUri, sample, () => storage.update(pendingStepKey, step))
 
   await server.whenAnalyzed()
-  if (step === 'simulate') return vscode.commands.executeCommand('foretell.simulate')
 
-  // The hover has the help of the warning, and the Problems view its headline.
-  if (step === 'warning') await vscode.commands.executeCommand('workbench.action.problems.focus')
+  // The hover has the help of the warning, and the Problems view its headline. The later steps need that room.
+  await vscode.commands.executeCommand(`workbench.action.${step === 'warning' ? 'problems.focus' : 'closePanel'}`)
 
   const document = await vscode.workspace.openTextDocument(vscode.Uri.joinPath(folder, 'schema.cql'))
   const match = (step === 'warning' ? /'dublin': / : /KEYSPACE \w/).exec(document.getText())
   const position = document.positionAt(match ? match.index + match[0].length : 0)
   const selection = new vscode.Selection(position, position)
   await vscode.window.showTextDocument(document, { selection, viewColumn: vscode.ViewColumn.Two })
+
+  // The map opens over the schema. Beside it, the hover of the previous step would cover the verdict.
+  if (step === 'simulate') return vscode.commands.executeCommand('foretell.simulate')
+
   await vscode.commands.executeCommand('editor.action.showHover')
   if (match) await markDone(step)
 }

@@ -126,7 +126,8 @@ const restricted = { 'security.workspace.trust.enabled': true }
  */
 const scenarios = {
   // VS Code remembers the steps that are done, and other scenarios do some of them.
-  'walkthrough-order': { write: walkthrough.write, run: walkthrough.run },
+  'walkthrough-order': { ...walkthrough },
+  'walkthrough-question': { ...walkthrough, run: walkthrough.startAtQuestion },
   'walkthrough-pages-dark': { write: () => undefined, run: walkthrough.lookAtPages },
   'walkthrough-pages-light': { write: () => undefined, settings: inLight, run: walkthrough.lookAtPages },
   'unrelated-project': { write: fixtures.writeUnrelatedProject, run: deployments.unrelatedProject },

@@ -14,6 +14,9 @@ export function write(folder: string): void {
   withholdRepository(folder)
 }
 
+/** With motion, a step takes the focus a moment after its click, which closes a picker that has opened by then. */
+export const settings = { 'workbench.welcomePage.preferReducedMotion': true }
+
 const ids = ['warning', 'hover', 'simulate', 'open', 'sketch', 'course'] as const
 type StepId = (typeof ids)[number]
 
@@ -46,15 +49,28 @@ function useWalkthrough({ editor: { page, runCommand } }: Stage) {
   }
 }
 
+async function openEmptyWindow({ editor: { page } }: Stage): Promise<void> {
+  await page.goto(new URL('/?ew=true', page.url()).href)
+  await page.locator('.activitybar').getByRole('tab', { name: 'Foretell' }).waitFor()
+}
+
+async function askForDublin({ editor, verdict, whatIf }: Stage): Promise<void> {
+  await editor.quickInput.getByText('What if this fails?').waitFor()
+  await editor.typeInPalette('dublin for 6h')
+  await editor.quickInput.locator('.monaco-list-row.focused', { hasText: /OK.*dublin/ }).waitFor()
+  await editor.page.keyboard.press('Enter')
+  await verdict('ok', 'dublin')
+  await whatIf.getByText('Run nodetool repair -full').waitFor()
+}
+
 export async function run(stage: Stage): Promise<void> {
-  const { editor, folder, step, picture, status, verdict, whatIf } = stage
+  const { editor, folder, step, picture, status, whatIf } = stage
   const { page, quickInput, pickFolder } = editor
   const { press, expectDone } = useWalkthrough(stage)
   const hover = (hasText: string) => page.locator('.monaco-hover', { hasText }).first()
 
   await step('a step that is canceled is not done', async () => {
-    await page.goto(new URL('/?ew=true', page.url()).href)
-    await page.locator('.activitybar').getByRole('tab', { name: 'Foretell' }).waitFor()
+    await openEmptyWindow(stage)
     await press('warning', 'Show the Warning')
     await quickInput.getByRole('button', { name: 'Copy Here' }).waitFor()
     await page.keyboard.press('Escape')
@@ -83,18 +99,8 @@ export async function run(stage: Stage): Promise<void> {
 
   await step('the third takes the question that the step gives', async () => {
     await press('simulate', 'Simulate Failure')
-    await quickInput.getByText('What if this fails?').waitFor()
-    await editor.typeInPalette('dublin for 6h')
-    await quickInput
-      .locator('.monaco-list-row', { hasText: /OK.*dublin/ })
-      .first()
-      .waitFor()
-    await page.keyboard.press('Enter')
-    await verdict('ok', 'dublin')
-    await whatIf
-      .getByText(/repair/i)
-      .first()
-      .waitFor({ state: 'attached' })
+    await askForDublin(stage)
+    await hover('needs a majority').waitFor({ state: 'hidden' })
     await picture('failure')
     await expectDone('simulate')
   })
@@ -112,6 +118,7 @@ export async function run(stage: Stage): Promise<void> {
       await page.evaluate('navigator.clipboard.writeText("Cannot achieve consistency level LOCAL_QUORUM")')
       await press('open', 'Diagnose Output')
       await page.locator('.tab.active', { hasNotText: /Welcome|Walkthrough/ }).waitFor()
+      await picture('diagnosed')
     },
   )
 
@@ -122,6 +129,7 @@ export async function run(stage: Stage): Promise<void> {
     await page.keyboard.press('Enter')
     await whatIf.getByRole('button', { name: 'Write the files…' }).click()
     await quickInput.getByText(/New Cluster: .*7 nodes|New Cluster: .*fra/).waitFor()
+    await picture('design')
     await page.keyboard.press('Escape')
     await expectDone('sketch')
   })
@@ -133,6 +141,17 @@ export async function run(stage: Stage): Promise<void> {
     await window.locator('.statusbar-item[id^="foretell."]', { hasText: '3 nodes' }).waitFor({ timeout: 120_000 })
     await window.close()
     await expectDone('course')
+    await picture('done')
+  })
+}
+
+export async function startAtQuestion(stage: Stage): Promise<void> {
+  await stage.step('in an empty window, the third button copies the sample and takes the question', async () => {
+    await openEmptyWindow(stage)
+    await useWalkthrough(stage).press('simulate', 'Simulate Failure')
+    await stage.editor.pickFolder(stage.folder, 'own', 'Copy Here')
+    await askForDublin(stage)
+    await stage.picture('failure')
   })
 }
 
