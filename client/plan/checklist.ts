@@ -11,7 +11,7 @@ export interface ChecklistItem extends Pick<PlanLine, 'topic' | 'key'> {
   readonly label: PlanLine['label']
   /** Only a `task` has a checkbox. */
   readonly status: 'task' | 'fails' | 'holds' | 'uncertain' | 'note'
-  /** The checks before a step are one item, with a text for each. */
+  /** The checks before a step are one item, with a text for each. So are the lines of a restart. */
   readonly texts: string[]
   readonly commands: string[]
   readonly diff: NonNullable<PlanLine['diff']>[number][]
@@ -28,19 +28,25 @@ export function buildChecklist({ key, lines }: Pick<StepView, 'key' | 'lines'>):
     const [last, status] = [items.at(-1), getStatus(line)]
     if (kind === 'command') last!.commands.push(text)
     else if (kind === 'change') last!.diff.push(...diff)
-    else if (isListed(label) && last?.label === label && last.status === status) last.texts.push(text)
+    else if (last?.label === label && last.status === status && isOpenEnded(last)) last.texts.push(text)
     else items.push({ ...identity, label, status, texts: [text], commands: [], diff: [] })
   }
 
   const counts = new Map<number, number>()
-  return items.map(item => {
-    const sum = computeChecksum(item.key ?? [key, item.label, ...item.texts, ...item.commands].join('\n'))
+  return items.map((item, index) => {
+    // A check has the same words for any nodes, so its tick also rests on the work that it checks.
+    const work = items.slice(0, index).filter(({ label }) => label === 'Run' || label === 'Restart')
+    const basis = item.label === 'Verify' ? [...work, item] : [item]
+    const words = basis.flatMap(({ label, texts, commands }) => [label, ...texts, ...commands])
+    const sum = computeChecksum(item.key ?? [key, ...words].join('\n'))
     counts.set(sum, (counts.get(sum) ?? 0) + 1)
     return { ...item, id: `item-${sum}-${counts.get(sum)}` }
   })
 }
 
-const isListed = (label: PlanLine['label']): boolean => label === 'Before' || label === 'After'
+/** The lines of a restart, such as its nodes and how to stop them, are one piece of work up to its command. */
+const isOpenEnded = ({ label, commands }: Omit<ChecklistItem, 'id'>): boolean =>
+  label === 'Before' || label === 'After' || (label === 'Restart' && commands.length === 0)
 
 function getStatus({ label, kind }: PlanLine): ChecklistItem['status'] {
   if (kind === 'fails' || kind === 'holds') return kind
