@@ -1,6 +1,7 @@
 /** The tabs of plans. Each plan has one, and a plan with steps left can be opened again after its tab was closed. */
 
 import * as vscode from 'vscode'
+import { allFilesGlob } from '../../server/src/lsp/protocol/file-globs.ts'
 import { findOpenStep } from '../plan/checklist.ts'
 import { createPlanStore, type StoredPlan } from './plan-store.ts'
 import { attachPlanTab, type PlanTab } from './plan-tab.ts'
@@ -48,7 +49,11 @@ export function createPlanPanels(
     attach(vscode.window.createWebviewPanel(viewType, 'Plan', vscode.ViewColumn.Active, options), id)
   }
 
+  // A plan may ask to delete a copied key file. The server does not read those, so it reports no change.
+  const deletions = vscode.workspace.createFileSystemWatcher(allFilesGlob, true, true)
+
   const subscriptions = [
+    deletions,
     // VS Code restores a tab only when it is shown, and the plan may have got a new one by then.
     vscode.window.registerWebviewPanelSerializer(viewType, {
       async deserializeWebviewPanel(panel, state: { readonly id?: string } | undefined) {
@@ -57,7 +62,7 @@ export function createPlanPanels(
         else panel.dispose()
       },
     }),
-    ...changes.map(event =>
+    ...[...changes, deletions.onDidDelete].map(event =>
       event(() => {
         for (const tab of tabs.values()) tab.refresh()
       }),

@@ -1,6 +1,8 @@
 /** A typed edit has one way to its plan, whatever its CQL says, and also after a commit. */
 
 import assert from 'node:assert/strict'
+import { rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { copyHost, createPrivateKey, listOrdersFiles } from '../../support/orders-cluster.ts'
 import { createRepository } from '../repository.ts'
 import { usePlans, writeFiles } from './plan-tab.ts'
@@ -160,12 +162,18 @@ function writeCopyWithKey(folder: string): void {
 
 async function nameCopiedKey(stage: Stage): Promise<void> {
   const { plan, lens } = usePlans(stage)
+  const line = plan.locator('.summary .fails', { hasText: 'still has the private key of fra-db3' })
 
   await stage.step('the plan of a copied host says that it has the key file of its original', async () => {
     await stage.editor.openFile('hosts/fra-db4/cassandra.yaml')
     await lens.first().click()
-    await plan.locator('.summary .fails', { hasText: 'still has the private key of fra-db3' }).waitFor()
+    await line.waitFor()
     await stage.picture('copied-key')
+  })
+
+  await stage.step('that line goes when the file is deleted outside the editor', async () => {
+    rmSync(join(stage.folder, 'hosts/fra-db4/wg0.key'))
+    await line.waitFor({ state: 'detached' })
   })
 }
 
