@@ -215,6 +215,54 @@ describe.each([
   })
 })
 
+/** These pass through the model, so any sentence may have them. */
+function plantAddresses(lastHost: Readonly<Record<string, string>>): Files {
+  const files = plantInVaults([])
+  const template = files
+    .get('templates/cassandra.yaml.j2')!
+    .replaceAll('ansible_host', 'address')
+    .replace(/- seeds: .*/, '- seeds: "{{ seeds }}"')
+  files.set('templates/cassandra.yaml.j2', `${template}storage_port: {{ port }}\nconcurrent_reads: {{ reads }}\n`)
+  files.set('schema.cql', "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};\n")
+  files.set('templates/rackdc.j2', 'dc=dc1\nrack=rack1\n')
+  const task = '    - template: { src: rackdc.j2, dest: /etc/cassandra/cassandra-rackdc.properties }\n'
+  files.set('site.yml', files.get('site.yml') + task)
+  for (const [index, host] of hosts.entries()) {
+    const usual = { address: `10.83.61.2${index}`, seeds: '10.83.61.20,10.83.61.21', port: '7583', reads: '583' }
+    const lines = Object.entries({ ...usual, ...(host === 'db3' && lastHost) }).map(pair => `${pair.join(': ')}\n`)
+    files.set(`host_vars/${host}/vault.yml`, files.get(`host_vars/${host}/vault.yml`) + lines.join(''))
+  }
+  return files
+}
+
+const addressPattern = /^.*(?:10\.83\.61\.\d|\b758[34]\b|\b583\b|ring\.example|fd83:).*$/gm
+
+test.each(
+  share([
+    { port: '7584' },
+    { address: '10.83.61.29' },
+    { address: '10.83.61.20' },
+    { seeds: '10.83.61.20,10.83.61.77' },
+    { seeds: 'first.ring.example,fd83:0::7', reads: '-583' },
+  ]),
+)(
+  'the addresses and numbers of a vault reach no command if one host gets %j',
+  async edit => {
+    const output = await readOutputs(plantAddresses({}), plantAddresses(edit), commandLines)
+    expect(output.match(addressPattern)).toBeNull()
+  },
+  300_000,
+)
+
+test('a command points to the line of an address in a vault', async () => {
+  const words = ['plan', 'replace-node', '--node', 'db2', '--new', 'db4=10.20.1.14', '.']
+  const { output } = await runCommand(words, plantAddresses({}), { columns: 400 })
+  expect(output.match(addressPattern)).toBeNull()
+  expect(output).toContain('-Dcassandra.replace_address_first_boot=<value at host_vars/db2/vault.yml:3:10>')
+  expect(output).toContain('Look them up first')
+  expect(output).not.toMatch(/^ *\+ .*•/m)
+})
+
 const damages: Readonly<Record<string, (line: string) => string>> = {
   'a misspelled key': line => line.replace(/([a-z]{2})[a-z]/i, '$1'),
   'no separator': line => line.replace(/ ?(?::(?= )|=)/, ''),

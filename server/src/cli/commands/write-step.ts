@@ -7,10 +7,9 @@ import { joinSentences, msg } from '../../core/format/message-template.ts'
 import { formatList } from '../../core/format/text-format.ts'
 import type { NamedPlanRequest } from '../../core/plans/named-plan.ts'
 import { formatNames } from '../../core/plans/output/name-lists.ts'
-import { isFreeOfSecrets } from '../../core/plans/output/plan-report.ts'
 import { listPlaceholders } from '../../core/plans/output/plan-summary.ts'
-import { hasEdits, type PrintablePlan } from '../../core/plans/plan.ts'
-import { isSecretName } from '../../core/source/redact-secrets.ts'
+import { hasEdits, hidePlanValues, type PrintablePlan } from '../../core/plans/plan.ts'
+import { containsSecret, isSecretName } from '../../core/source/redact-secrets.ts'
 import { withText } from '../../core/source/source-file.ts'
 import type { Snapshot } from '../../core/workspace/snapshot.ts'
 import { UsageError } from '../arguments/usage.ts'
@@ -49,6 +48,9 @@ const refuse = (reason: string) => new UsageError(`Nothing was written. ${reason
 /** Checks whether a text has a secret that is not in Git yet. */
 type SecretCheck = (text: string) => boolean
 
+/** A placeholder that is filled in later is no secret. */
+const holdsSecret = (line: string): boolean => listPlaceholders('', line).length === 0 && containsSecret(line)
+
 /** One commit for each step keeps steps from piling up. */
 function requireCommitted({ current, loadHead, host }: Revisions): SecretCheck {
   const head = loadHead()
@@ -58,7 +60,7 @@ function requireCommitted({ current, loadHead, host }: Revisions): SecretCheck {
   const committed = alignBase(head.snapshot, snapshot)
   const files = [...committed.parsed.values()].map(({ file }) => file)
   const isInGit = (line: string) => files.some(({ path, text }) => text.includes(line) && !host.isIgnored?.(root, path))
-  const addsSecret = (text: string) => text.split('\n').some(line => !isFreeOfSecrets(line) && !isInGit(line))
+  const addsSecret = (text: string) => text.split('\n').some(line => holdsSecret(line) && !isInGit(line))
 
   const read = ({ parsed }: Snapshot, path: string) => parsed.get(path)?.file.text
   const paths = [...new Set([...snapshot.parsed.keys(), ...committed.parsed.keys()])]
@@ -78,7 +80,7 @@ const hasSecretPlaceholder = (text: string): boolean => listPlaceholders('', tex
 
 /** A WireGuard file may get a key at any time. */
 const mayHoldSecret = (text: string): boolean =>
-  !isFreeOfSecrets(text) || hasSecretPlaceholder(text) || text.includes('[Interface]')
+  text.split('\n').some(holdsSecret) || hasSecretPlaceholder(text) || text.includes('[Interface]')
 
 function writeFiles({ files }: NextStep, { current, host }: Revisions): void {
   const { root, snapshot, formatPath, isRequested, folders } = current
@@ -137,7 +139,8 @@ function describeWritten(
   )
 }
 
-function printEarlierCommands({ steps }: PrintablePlan, index: number, host: CliHost): string {
+function printEarlierCommands(plan: PrintablePlan, index: number, host: CliHost): string {
+  const { steps } = plan
   // The commands of the previous edit come after that edit, so they may be the very ones that have not run.
   const first = Math.max(
     0,
@@ -154,5 +157,6 @@ function printEarlierCommands({ steps }: PrintablePlan, index: number, host: Cli
     return own.length > 0 ? own : `${prefix}: ${title}`
   })
   const heading = 'Before you deploy these edits, all earlier steps must be finished, including these:'
-  return commands.length > 0 ? `${printProse(heading, host)}${replaceControlCharacters(commands.join('\n'))}\n` : ''
+  const list = replaceControlCharacters(hidePlanValues(commands.join('\n'), plan))
+  return commands.length > 0 ? `${printProse(heading, host)}${list}\n` : ''
 }

@@ -13,7 +13,8 @@ export function describeSeedChange(change: ReviewedChange, { clusters, templates
   const pair = (cluster?.nodes ?? templates).find(({ after }) => after === change.nodes[0])
   const seeds = pair && listSeedTexts(pair)
   // Values that are not shown may be secret.
-  if (!seeds || [change.before, change.after].some(value => value === undefined || value.includes('…'))) return change
+  const { before, after, isPartial } = change
+  if (!seeds || before === undefined || after === undefined || isPartial?.before || isPartial?.after) return change
 
   const describe = (verb: string, side: 'before' | 'after', other: readonly string[]): readonly string[] => {
     const names = seeds[side].filter(seed => !other.includes(seed)).map(seed => nameSeed(seed, cluster?.[side].nodes))

@@ -27,6 +27,7 @@ export interface SettingChange {
   readonly after: string | undefined
   /** See `RevisionChange`. */
   readonly openBefore?: string | undefined
+  readonly isPartial?: BeforeAfter<boolean> | undefined
   /** The old value was known, and the new one is only known at run time. False for secrets. */
   readonly becomesUnknown: boolean
   /** The entry in the new revision, or in the old revision if the entry was removed. */
@@ -81,18 +82,22 @@ function formatValues(pair: BeforeAfter<Node>, name: string): Omit<SettingChange
   const { before, after } = pair
 
   // When a known value becomes a template variable, neither value is shown: `32 → not set` would be wrong.
-  const oldValue = formatValue(before, name)
+  const [oldValue, newValue] = [formatValue(before, name), formatValue(after, name)]
+  const isPartial = { before: oldValue?.isPartial === true, after: newValue?.isPartial === true }
   const becomesUnknown =
     oldValue !== undefined &&
     [getSetting(after, name), getRawNodeSetting(after, name)].every(({ kind }) => kind === 'unknown')
   const hidden = { before: undefined, after: undefined, becomesUnknown }
   if (isWithheldOn(before, name)) return hidden
-  if (isWithheldOn(after, name)) return { ...hidden, openBefore: oldValue }
+  if (isWithheldOn(after, name)) return { ...hidden, openBefore: oldValue?.text, isPartial }
   if (becomesUnknown) return hidden
 
+  const seeds = formatSeedLists(pair, name)
+  if (seeds) return { ...seeds, becomesUnknown }
+
   // Two classes may differ only in a parameter that is hidden.
-  const values = formatSeedLists(pair, name) ?? { before: oldValue, after: formatValue(after, name) }
-  return values.before === values.after && /: …/.test(oldValue ?? '') ? hidden : { ...values, becomesUnknown }
+  if (oldValue?.text === newValue?.text && isPartial.before) return hidden
+  return { before: oldValue?.text, after: newValue?.text, isPartial, becomesUnknown }
 }
 
 /** Checks whether either value of a setting must not be shown. */
@@ -101,9 +106,12 @@ export const isWithheld = ({ before, after }: BeforeAfter<Node>, name: string): 
 
 function isWithheldOn(node: Node, name: string): boolean {
   const value = node.yaml && collectEntries(node.yaml).get(name)?.value
-  // The parts of a list or a class are asked about when they are formatted.
-  const text = value?.kind === 'scalar' ? value.text : '…'
-  return !!value && !mayShow({ place: 'setting', key: name, text, span: value.span, node })
+  if (!value) return false
+
+  // The parts of a class are asked about when they are formatted.
+  const items = value.kind === 'sequence' && value.items.length > 0 ? value.items : [value]
+  const texts = items.map(item => (item?.kind === 'scalar' ? item.text : '…'))
+  return texts.some(text => !mayShow({ place: 'setting', key: name, text, span: value.span, node }))
 }
 
 /** Nodes with the same key have the same defaults. */
@@ -196,14 +204,14 @@ function serializeYaml(node: YamlNode | undefined): string {
 
 const maxDisplayLength = 80
 
-function formatValue(node: Node, name: string): string | undefined {
-  const value = knownValue(getSetting(node, name))
-  const text =
-    knownValue(getRawNodeSetting(node, name)) ??
-    (value === undefined ? undefined : formatAsYaml(hideSettingParts(node, name, value)))
+function formatValue(node: Node, name: string): { readonly text: string; readonly isPartial: boolean } | undefined {
+  const raw = knownValue(getRawNodeSetting(node, name))
+  const value = raw === undefined ? knownValue(getSetting(node, name)) : undefined
+  const text = value === undefined ? raw : formatAsYaml(hideSettingParts(node, name, value))
   if (text === undefined || !mayShow({ place: 'setting', key: name, text, span: undefined })) return undefined
   const simple = toSimpleClassName(text)
-  return simple.length > maxDisplayLength ? `${simple.slice(0, maxDisplayLength - 1)}…` : simple
+  if (simple.length > maxDisplayLength) return { text: `${simple.slice(0, maxDisplayLength - 1)}…`, isPartial: true }
+  return { text: simple, isPartial: value !== undefined && text !== formatAsYaml(value) }
 }
 
 /** Writes a value in the flow style of YAML. A class without parameters is only its name. */

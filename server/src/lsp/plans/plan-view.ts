@@ -7,7 +7,7 @@ import { escapeControlCharacters } from '../../core/format/escape.ts'
 import type { FilledValues } from '../../core/format/fill-values.ts'
 import { renderPlanMarkdown } from '../../core/plans/output/plan-markdown.ts'
 import { buildPlanPage, type PlanStepPage } from '../../core/plans/output/plan-page.ts'
-import { isSimulated } from '../../core/plans/plan.ts'
+import { hidePlanValues, isSimulated } from '../../core/plans/plan.ts'
 import { renderCoverageMarkdown } from '../../core/reports/coverage-text.ts'
 import { getSpanText } from '../../core/source/span.ts'
 import { computeChecksum } from '../../core/strings/checksum.ts'
@@ -44,10 +44,10 @@ export function describePlan(
     const { title, hasCaution, outOfOrder } = plan.steps[index]!
     return {
       ...escapeLines(step),
-      title,
+      title: hidePlanValues(title, plan),
       key: identifyStep(found, index, values),
       isEditable: edits[index]!.files.length > 0 && !edits[index]!.isManual,
-      reason: hasCaution ? '' : outOfOrder,
+      reason: hasCaution ? '' : hidePlanValues(outOfOrder, plan),
     }
   })
 

@@ -42,11 +42,22 @@ test('hides old and new secrets, but not placeholders', () => {
   const after = 'tls:\n  keystore_password: ${KEYSTORE_PASSWORD}\n  truststore_password: swordfish\n'
   expect(listYamlChanges(before, after).map(change => formatEditChange(describeYamlChange(change)))).toEqual([
     'tls.keystore_password: •••• → ${KEYSTORE_PASSWORD}',
-    'tls.truststore_password: •••• → ••••',
+    'tls.truststore_password: •••• → <hidden value>',
   ])
-  const diff = listLineChanges(before.path, before.text, after).map(formatEditChange).join('\n')
+  const diff = listLineChanges(before, after, []).map(formatEditChange).join('\n')
   expect(diff).toContain('${KEYSTORE_PASSWORD}')
   expect(diff).not.toMatch(/hunter2|words|swordfish/)
+})
+
+test('points to the line of a hidden value that an edit keeps or removes', () => {
+  const hook = 'PostUp = /opt/announce kopaduzimabe'
+  const before = { path: 'wg0.conf', text: `[Interface]\n${hook}\nMTU = 1420\nPreDown = /opt/leave vubadokimega\n` }
+  const after = `[Interface]\n${hook.replace('PostUp', 'PreUp')}\nMTU = 1420\n`
+  expect(listLineChanges(before, after, []).map(formatEditChange)).toEqual([
+    '- PostUp = <value at line 2:10>',
+    '+ PreUp = <value at line 2:10>',
+    '- PreDown = <value at line 4:11>',
+  ])
 })
 
 test('never wraps or escapes a command', () => {

@@ -5,8 +5,9 @@ import { unique } from '../../collections/lists.ts'
 import { code } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import { maskMachineMade } from '../../model/node/machine-made.ts'
+import { mayShow } from '../../model/node/may-show.ts'
 import { allAspects, type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
-import { isHarmlessValue, isSecretName } from '../../source/redact-secrets.ts'
+import { isSecretName } from '../../source/redact-secrets.ts'
 import { getOriginPath } from '../../source/rendered-file.ts'
 import type { FileEdit } from './file-edits.ts'
 
@@ -33,7 +34,9 @@ const plurals: Readonly<Record<string, string>> = { 'a line': 'lines', 'a statem
 function getAction(edit: FileEdit): string {
   const { before, after } = edit
   if (!before || !after) return before ? 'removed' : 'added'
-  const [from, to] = [before, after].map(({ scalar }) => scalar && isHarmlessValue(scalar.value) && scalar.value)
+  const [from, to] = [before, after].map(
+    ({ scalar, span }) => scalar && mayShow({ place: 'variable', key: '', text: scalar.value, span }) && scalar.value,
+  )
   return from && to && from !== to && isPlainField(edit) ? `changed from ${from} to ${to}` : 'changed'
 }
 

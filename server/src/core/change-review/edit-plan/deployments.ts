@@ -255,10 +255,8 @@ function listRestored(units: readonly Unit[], context: StepContext): readonly st
   const changes = earlier.filter(({ id }) => previous.has(id)).map(({ change }) => change)
   return unique(
     changes
-      .filter(({ kind }) => kind === 'setting')
-      .flatMap(
-        change => describeValue({ ...change, before: change.after, after: change.before, openBefore: undefined }) ?? [],
-      ),
+      .filter(({ kind, isPartial }) => kind === 'setting' && !isPartial?.after)
+      .flatMap(({ kind, key, before, after }) => describeValue({ kind, key, before: after, after: before }) ?? []),
   )
 }
 
@@ -294,11 +292,14 @@ function nameVariable({ change: { kind, key }, node }: TypedDifference): string 
 }
 
 /** Describes the `before` side of a change. Returns undefined for a value that is secret, unknown or cut short. */
-function describeValue({ kind, key, openBefore, before = openBefore, after }: RevisionChange): string | undefined {
+function describeValue(
+  change: Pick<RevisionChange, 'kind' | 'key' | 'before' | 'after' | 'openBefore' | 'isPartial'>,
+): string | undefined {
+  const { kind, key, openBefore, before = openBefore, after, isPartial } = change
   if (kind === 'node-added') return `without node ${key}`
   if (kind === 'node-removed') return `with node ${key} still in them`
   if (before === undefined) return after === undefined ? undefined : `without ${code(key)}`
-  if (before.includes('…')) return undefined
+  if (isPartial?.before) return undefined
   if (kind === 'version') return `with Cassandra ${before}`
   if (before === 'set') return `with ${code(key)}`
   if (kind !== 'setting') return `with ${code(key)} at ${before}`

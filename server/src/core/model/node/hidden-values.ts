@@ -73,6 +73,13 @@ function maskNewText(span: Span, text: string): string {
 export const hasHiddenValue = (span: Span, newText?: string): boolean =>
   maskHiddenValues(span, newText) !== (newText ?? getSpanText(span))
 
+/** Lists the hidden values in a masked text. Each item of a list is one. */
+export const listMaskedRanges = (masked: string): readonly Pick<Span, 'start' | 'end'>[] =>
+  Array.from(masked.matchAll(/•(?:[• '"{}]{0,4000}•)?/g), ({ 0: dots, index }) => ({
+    start: index,
+    end: index + dots.length,
+  }))
+
 /** How many characters above a line are searched for the keys of its sections. */
 const maxKeyDistance = 8000
 

@@ -129,13 +129,6 @@ export function mayBeAnyFlag({ placeholder, text }: JvmFlag): boolean {
   return placeholder && !/^-(?:D|Xm[sxn]|Xss|Xlog|javaagent|agent|XX:\w{1,99}=)/.test(text)
 }
 
-/** Redacts the values of passwords, keys and secrets in a flag, so that messages can show it. */
-export function redactJvmFlag(text: string): string {
-  const name = /passw|secret|credential|token|api_?key/i.exec(text)
-  const separator = name ? text.slice(name.index).search(/[=:]/) : -1
-  return name && separator >= 0 ? `${text.slice(0, name.index + separator + 1)}…` : text
-}
-
 export function splitJvmFlag(flag: string): readonly [string, string] {
   if (/^-XX:[+-]/.test(flag)) return [`-XX:${flag.slice(5)}`, flag[4] === '+' ? 'on' : 'off']
   if (/^-X(?:m[xsn]|ss)\d/.test(flag)) return [flag.slice(0, 4), flag.slice(4)]

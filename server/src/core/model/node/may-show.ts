@@ -24,7 +24,8 @@ import { hasSecretOrigin } from './secret-origins.ts'
 import { getSetting } from './setting.ts'
 
 export interface PlacedValue {
-  readonly place: 'setting' | 'java-option' | 'wireguard' | 'rackdc'
+  /** A `variable` may feed anything. A `field` is known to be no free text, as in foretell.yaml. */
+  readonly place: 'setting' | 'java-option' | 'wireguard' | 'rackdc' | 'variable' | 'field'
   /** The dotted path of a setting, or the name of an option such as `-Xmx` or `MTU`. */
   readonly key: string
   readonly text: string
@@ -72,6 +73,9 @@ export function hideSettingParts(node: Node, key: string, value: SettingValue, o
 /** Checks that a program defines the key, and that its value is no free text such as a command. */
 function isKnownPlace({ place, key, text, isQuoted }: PlacedValue): boolean {
   switch (place) {
+    case 'variable':
+    case 'field':
+      return place === 'field'
     case 'wireguard':
       if (keyFilePattern.test(text) || text.replaceAll(';', ' ').replaceAll(',', ' ').split(' ').every(isNetworkWord))
         return true

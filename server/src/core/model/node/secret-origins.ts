@@ -35,19 +35,34 @@ const listSecretSources = memoize((file: SourceFile): ReadonlySet<string> => {
   return new Set(keys.filter(key => !declared.includes(key)))
 })
 
-export function isInSecretStore({ file: { path, text }, start }: Span): boolean {
-  if (/(?:^|[._-])(?:vault|secrets?)(?:[._-]|$)/i.test(baseName(path))) return true
+const isVaultFile = memoize(({ path }: SourceFile) => /(?:^|[._-])(?:vault|secrets?)(?:[._-]|$)/i.test(baseName(path)))
+const secretKindPattern = /^kind: {1,9}Secret\b/m
+
+/** A quick precheck for the files that another is rendered from. */
+export const mayHoldVaultValue = memoize(
+  (file: SourceFile): boolean => isVaultFile(file) || file.text.includes('vault_') || hasSecretObject(file),
+)
+
+const hasSecretObject = memoize(({ text }: SourceFile): boolean => secretKindPattern.test(text))
+
+export function isInSecretStore({ file, start }: Span): boolean {
+  if (isVaultFile(file)) return true
+  if (!hasSecretObject(file)) return false
+
+  const { text } = file
   const end = text.indexOf('\n---', start)
-  return /^kind: {1,9}Secret\b/m.test(text.slice(text.lastIndexOf('\n---', start) + 1, end < 0 ? undefined : end))
+  return secretKindPattern.test(text.slice(text.lastIndexOf('\n---', start) + 1, end < 0 ? undefined : end))
 }
+
+const isVaultOrigin = (origin: Span): boolean =>
+  isInSecretStore(origin) || (getSpanText(origin).includes('vault_') && !getSpanText(origin).includes('\n'))
+
+export const comesFromVault = (span: Span): boolean => listOrigins(span).some(isVaultOrigin)
 
 export function hasSecretOrigin(span: Span, node: Node | undefined): boolean {
   const parsed = node ? [node.yaml, node.environmentScript, ...node.jvmOptions] : []
   const files = [span.file, ...parsed.flatMap(each => each?.file ?? [])]
   return listOrigins(span).some(
-    origin =>
-      isInSecretStore(origin) ||
-      (getSpanText(origin).includes('vault_') && !getSpanText(origin).includes('\n')) ||
-      files.some(file => listSecretSources(file).has(getSpanKey(origin))),
+    origin => isVaultOrigin(origin) || files.some(file => listSecretSources(file).has(getSpanKey(origin))),
   )
 }

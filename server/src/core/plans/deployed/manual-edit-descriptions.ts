@@ -59,7 +59,7 @@ function listSettingChanges(edits: readonly PendingEdit[], cluster: Cluster, loc
     const isClusterWide = byValue.get(`${change.name} ${change.to?.text}`)!.length === cluster.nodes.length
     const { preparation, ...location } = locations.get(key) ?? findSettingLocation(node, change, isClusterWide)
     locations.set(key, location)
-    const line = describeYamlChange(change, location.variable)
+    const line = describeYamlChange(change, cluster.nodes, location.variable)
     return { ...location, ...(preparation && !preparedNodes.has(node.name) && { preparation }), node, line }
   })
 }
@@ -120,7 +120,7 @@ function describeTextEdits(edits: readonly PendingEdit[], { nodes }: Cluster) {
     if (variables.length > 0)
       return { host: node!.name, isSchema: false, name: 'the environment', sources: [], changes: toLines(variables) }
     const changes =
-      before || node ? listLineChanges(path, before?.text ?? '', text) : summarizeWireGuardFile(text, nodes)
+      before || node ? listLineChanges(before ?? { path, text: '' }, text, nodes) : summarizeWireGuardFile(text, nodes)
     const host = node?.name ?? baseName(dirName(path))
     return { host, isSchema: path.endsWith('.cql'), name: baseName(path), sources, changes }
   })

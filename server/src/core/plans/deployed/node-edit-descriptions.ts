@@ -63,7 +63,7 @@ function describeAddedNode({ node, reference, changes }: Addition, { nodes }: Cl
         ...(platform === 'kubernetes' ? ['spec.replicas: 1'] : []),
         ...(hasFixedAddress ? [`address: ${address}`] : []),
       ]),
-      ...changes.map(change => describeYamlChange(change, findVariable(reference, change))),
+      ...changes.map(change => describeYamlChange(change, [reference], findVariable(reference, change))),
     ],
   }
 }

@@ -10,7 +10,7 @@ import { formatSourceLocation } from '../deployed/platform.ts'
 import { getPlannedFileChangeKind, type PlannedFileChange } from '../plan.ts'
 import type { PlanClusterState } from '../procedure.ts'
 import { type EditChange, type EditDescription, toLines } from './edit-description.ts'
-import { listLineChanges, redactLines } from './line-changes.ts'
+import { listLineChanges, pointToHiddenValues, redactLines } from './line-changes.ts'
 import { formatNames, formatNodes } from './name-lists.ts'
 import { describeYamlChange, listYamlChanges } from './yaml-changes.ts'
 
@@ -36,8 +36,8 @@ function describeEditedFiles(files: readonly PlannedFileChange[], { snapshot, cl
     const { path, before, text } = group[0]!
     const parsed = snapshot.parsed.get(path)
     const hasKeys = parsed?.kind === 'foretell-yaml' || (parsed?.kind === 'cassandra-yaml' && !parsed.template)
-    const keyChanges = hasKeys ? listKeyChanges(before!, text!) : []
-    return { group, changes: keyChanges.length > 0 ? keyChanges : listLineChanges(path, before!.text, text!) }
+    const keyChanges = hasKeys ? listKeyChanges(before!, text!, cluster.nodes) : []
+    return { group, changes: keyChanges.length > 0 ? keyChanges : listLineChanges(before!, text!, cluster.nodes) }
   })
   return [...groupBy(described, ({ changes }) => JSON.stringify(changes)).values()].map(equal => ({
     where: `In ${formatFiles(
@@ -48,8 +48,8 @@ function describeEditedFiles(files: readonly PlannedFileChange[], { snapshot, cl
   }))
 }
 
-const listKeyChanges = (before: SourceFile, text: string) =>
-  listYamlChanges(before, text).map(change => describeYamlChange(change))
+const listKeyChanges = (before: SourceFile, text: string, nodes: readonly Node[]) =>
+  listYamlChanges(before, text).map(change => describeYamlChange(change, nodes))
 
 function formatFiles(files: readonly PlannedFileChange[], { nodes }: Cluster): string {
   const { path, edits } = files[0]!
@@ -64,9 +64,9 @@ function formatFiles(files: readonly PlannedFileChange[], { nodes }: Cluster): s
 /** Describes a new file by how it differs from the most similar file of an existing node. */
 function describeNewFile({ path, text = '' }: PlannedFileChange, before: PlanClusterState, after: PlanClusterState) {
   const kind = after.snapshot.parsed.get(path)?.kind
-  if (kind === 'wireguard')
-    return { where: `Create ${path}:`, changes: summarizeWireGuardFile(text, before.cluster.nodes) }
-  const lines = redactLines({ path, text })
+  const { nodes } = before.cluster
+  if (kind === 'wireguard') return { where: `Create ${path}:`, changes: summarizeWireGuardFile(text, nodes) }
+  const lines = redactLines({ path, text }).map(line => pointToHiddenValues(line, nodes))
   if (kind === 'cql') return { where: `Create ${path}:`, changes: toLines(lines), migrationPath: path }
   const [closest] = before.cluster.datacenters
     .flatMap(({ nodes }) => nodes.slice(0, 1).flatMap(node => [...getNodeFilePaths(node)]))
@@ -74,7 +74,7 @@ function describeNewFile({ path, text = '' }: PlannedFileChange, before: PlanClu
     .filter(parsed => parsed.kind === kind && kind !== 'rackdc')
     .map(({ file }) => ({
       file,
-      changes: kind === 'cassandra-yaml' ? listKeyChanges(file, text) : listLineChanges(path, file.text, text),
+      changes: (kind === 'cassandra-yaml' ? listKeyChanges : listLineChanges)(file, text, nodes),
     }))
     .sort((a, b) => a.changes.length - b.changes.length)
   if (!closest)
@@ -89,13 +89,13 @@ const isNotComment = (line: string) => !line.startsWith('#')
 export function summarizeWireGuardFile(text: string, nodes: readonly Node[]): readonly EditChange[] {
   const [section = '', ...peers] = text.split('[Peer]')
   const note = `# and a [Peer] section for each of the ${peers.length} other hosts, as in their files`
-  const lines = redactLines({ path: 'wg0.conf', text: section }).filter(isNotComment)
+  const lines = redactLines({ path: 'wg0.conf', text: section }).filter(({ written }) => isNotComment(written))
   const settings = nodes.flatMap(({ wireguard }) => wireguard).flatMap(file => file.interface.settings)
 
   // These lines are to be copied into a file, so none may have a mask.
-  const pointed = lines.map(line => {
-    if (!line.includes('•')) return line
-    const key = line.split('=')[0]!.trim()
+  const pointed = lines.map(({ masked, isHidden }) => {
+    if (!isHidden) return masked
+    const key = masked.split('=')[0]!.trim()
     const alike = settings.filter(setting => setting.key === key)
     const model = alike.find(({ lineSpan }) => section.includes(getSpanText(lineSpan))) ?? alike[0]
     if (key === 'PrivateKey') return '# Keep the PrivateKey line that this file has'

@@ -12,6 +12,7 @@ import { code, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import {
   findRecoveryStep,
+  hideAndNote,
   type PlanSummaryLine,
   type PrintablePlan,
   type PrintableStep,
@@ -76,7 +77,7 @@ export function buildPlanPage(plan: PrintablePlan, { isVerbose = false, values =
       ],
     }
   })
-  return {
+  const page: PlanPage = {
     title: formatPlanTitle(plan.cluster === '' ? [] : [plan.clusterLabel ?? plan.cluster], plan.title),
     summary: summarizePlan(plan, edits),
     outline: describeOutline(plan),
@@ -85,6 +86,7 @@ export function buildPlanPage(plan: PrintablePlan, { isVerbose = false, values =
     steps: shortenRepeatedLines(steps),
     isVerbose,
   }
+  return hideAndNote(page, plan)
 }
 
 export const formatPlanTitle = (clusters: readonly string[], title: string): string =>

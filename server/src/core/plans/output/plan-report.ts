@@ -7,13 +7,12 @@ import { unique } from '../../collections/lists.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { formatMessage } from '../../findings/finding.ts'
 import { joinSentences } from '../../format/message-template.ts'
-import { hasHiddenValue } from '../../model/node/hidden-values.ts'
 import { toOneBasedRange } from '../../source/one-based-range.ts'
-import { containsSecret } from '../../source/redact-secrets.ts'
-import { createSpan } from '../../source/span.ts'
 import {
   findRecoveryStep,
   getPlannedFileChangeKind,
+  hideAndNote,
+  hidePlanValues,
   type PlannedFileChange,
   type PrintablePlan,
   type PrintableStep,
@@ -22,6 +21,7 @@ import type { PlanStepAction } from '../procedure.ts'
 import { hasIrreversibleAction, listUndoActions } from '../safety/step-actions.ts'
 import { describeUndo, describeVerification } from './action-wording.ts'
 import { type EditDescription, formatEditChange } from './edit-description.ts'
+import { addsHiddenLine } from './line-changes.ts'
 import { describeOutline, listPlaceholders, summarizePlan } from './plan-summary.ts'
 import { describeStepEdits } from './step-edits.ts'
 
@@ -30,7 +30,7 @@ export function buildPlanReport(plan: PrintablePlan) {
   const edits = describeStepEdits(plan)
   // The simulated tolerance counts dead nodes as up, so it holds only once they are replaced or removed.
   const firstValid = findRecoveryStep(plan)?.index ?? 0
-  return {
+  const report = {
     version: 1,
     name,
     cluster,
@@ -40,10 +40,11 @@ export function buildPlanReport(plan: PrintablePlan) {
     outline: describeOutline(plan),
     notes,
     steps: steps.map((step, index) => ({
-      ...toStepJson(step, edits[index]!, index >= firstValid),
+      ...toStepJson(step, plan, edits[index]!, index >= firstValid),
       ...omitUndefined({ editState: plan.progress?.states[index] }),
     })),
   }
+  return hideAndNote(report, plan)
 }
 
 type SingleReport = ReturnType<typeof buildPlanReport>
@@ -70,7 +71,12 @@ export function buildPlansReport(plans: readonly PrintablePlan[]): JoinedReport 
   }
 }
 
-function toStepJson(step: PrintableStep, edits: readonly EditDescription[], hasTolerance: boolean) {
+function toStepJson(
+  step: PrintableStep,
+  plan: PrintablePlan,
+  edits: readonly EditDescription[],
+  hasTolerance: boolean,
+) {
   const { title, preconditions, files, actions, guarantee, result, outOfOrder } = step
   return {
     do: title,
@@ -79,7 +85,7 @@ function toStepJson(step: PrintableStep, edits: readonly EditDescription[], hasT
       holds: isMet ?? null,
       ask: verifyWith ?? null,
     })),
-    files: files.map(toFileJson),
+    files: files.map(file => toFileJson(file, plan)),
     edits: edits.map(({ where, changes, isManual }) => ({
       where,
       changes: changes.map(formatEditChange),
@@ -129,13 +135,13 @@ function toStepJson(step: PrintableStep, edits: readonly EditDescription[], hasT
   }
 }
 
-function toFileJson(file: PlannedFileChange) {
+function toFileJson(file: PlannedFileChange, plan: PrintablePlan) {
   const { path, before, text, edits } = file
   const change = getPlannedFileChangeKind(file)
-  const written = before
-    ? edits
-    : [{ span: createSpan({ path, text: text ?? '' }, 0, text?.length ?? 0), newText: text ?? '' }]
-  const isPrintable = written.every(({ span, newText }) => isFreeOfSecrets(newText) && !hasHiddenValue(span, newText))
+  const written = before ? edits.map(({ newText }) => newText) : [text ?? '']
+  const isPrintable =
+    !addsHiddenLine(before ?? { path, text: '' }, text ?? '') &&
+    written.every(each => hidePlanValues(each, plan) === each)
   return {
     file: path,
     change,
@@ -162,9 +168,4 @@ function toActionJson(action: PlanStepAction) {
         how: action.method ?? [],
       }
   }
-}
-
-/** Returns true if a text contains no secret. A placeholder that is filled in later is not a secret. */
-export function isFreeOfSecrets(text: string): boolean {
-  return text.split('\n').every(line => /\$\{[A-Z][A-Z0-9_]*\}/.test(line) || !containsSecret(line))
 }

@@ -2,7 +2,8 @@
 
 import { unique } from '../../collections/lists.ts'
 import { hasHiddenValue } from '../../model/node/hidden-values.ts'
-import { isSecretValue } from '../../source/redact-secrets.ts'
+import { mayShow } from '../../model/node/may-show.ts'
+import type { Node } from '../../model/node/node.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
@@ -11,6 +12,7 @@ import { parseYamlDocument } from '../../syntax/yaml/yaml-document.ts'
 import { maskYamlTemplate } from '../../syntax/yaml/yaml-template.ts'
 import type { YamlMapping, YamlNode } from '../../syntax/yaml/yaml-tree.ts'
 import type { EditChange } from './edit-description.ts'
+import { isPlaceholder, pointToValue } from './line-changes.ts'
 
 export interface YamlValue {
   /** The path to the value. A number is an index in a list. */
@@ -63,19 +65,17 @@ export function listYamlChanges(before: SourceFile, text: string): readonly Yaml
     .filter(({ from, to }) => from?.text !== to?.text)
 }
 
-/** Describes a change without its secrets. `label` replaces the name of the key. */
+/** Describes a change without its secrets. `label` replaces the name of the key. `nodes` may have the value. */
 export function describeYamlChange(
   { name, from, to }: YamlChange,
+  nodes: readonly Node[] = [],
   label = name,
 ): Extract<EditChange, { kind: 'value' }> {
-  const formatValue = ({ text, span }: YamlValue) => {
+  const formatValue = ({ text, span }: YamlValue): string | undefined => {
     if (isPlaceholder(text)) return text
     const line = text.trim().replace(/\s+/g, ' ')
-    return isSecretValue(name, line) || hasHiddenValue(span) ? '••••' : line || '""'
+    return mayShow({ place: 'field', key: name, text: line, span }) && !hasHiddenValue(span) ? line || '""' : undefined
   }
-  const oldValue = from && `${formatValue(from)}${isDeploymentDefault(from.span) ? ' (default)' : ''}`
-  return { kind: 'value', key: label, from: oldValue, to: to && formatValue(to) }
+  const oldValue = from && `${formatValue(from) ?? '••••'}${isDeploymentDefault(from.span) ? ' (default)' : ''}`
+  return { kind: 'value', key: label, from: oldValue, to: to && (formatValue(to) ?? pointToValue(to.text, nodes)) }
 }
-
-/** Checks for a value such as `${KEYSTORE_PASSWORD}`, which the operator fills in. */
-export const isPlaceholder = (text: string): boolean => /^\$\{[A-Z][A-Z0-9_]*\}$/.test(text)

@@ -5,6 +5,7 @@ import { formatIpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Mesh } from '../../model/mesh/mesh.ts'
 import type { StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
+import { maskVaultValues, type VaultReader } from '../../model/node/vault-values.ts'
 import { listRouters } from '../../simulation/mesh/routers.ts'
 import { findClusterTunnelFaults, findMeshTunnelFaults, type TunnelFault } from '../../simulation/mesh/tunnel-faults.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
@@ -39,7 +40,7 @@ export function toFilePlace(span: Span): FilePlace {
 /** One missing file can break a tunnel to each of 1,000 nodes, and a partial mesh nearly all pairs. */
 const maxBrokenTunnels = 100
 
-type NamedFault = TunnelFault<{ readonly name: string }>
+type NamedFault = TunnelFault<{ readonly name: string } & VaultReader>
 
 /** Lists the tunnels among the nodes and the hosts that route for them. Those of a laptop do not affect the cluster. */
 export const listBrokenClusterTunnels = memoize((cluster: Cluster): readonly BrokenTunnel[] => {
@@ -92,7 +93,7 @@ const doubtNotes = {
 function describeFault({ kind, host, other, span, address, doubt }: NamedFault): BrokenTunnel {
   return {
     ends: [host.name, other.name],
-    title: titles[kind](host.name, other.name, address ? formatIpAddress(address) : ''),
+    title: titles[kind](host.name, other.name, address ? maskVaultValues(formatIpAddress(address), [host, other]) : ''),
     ...(doubt && { note: doubtNotes[doubt] }),
     ...toFilePlace(span),
   }

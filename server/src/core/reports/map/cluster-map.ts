@@ -26,6 +26,7 @@ import { isIdleContainer } from '../../model/cluster/single-node.ts'
 import { listStandaloneMeshes } from '../../model/mesh/standalone-meshes.ts'
 import type { Node } from '../../model/node/node.ts'
 import { isCountedOnly } from '../../model/node/node-draft.ts'
+import { maskVaultValues } from '../../model/node/vault-values.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { locateGateways } from '../../simulation/mesh/routers.ts'
 import { adviseOnSavedState } from '../../simulation/recovery/down-node-advice.ts'
@@ -291,7 +292,7 @@ function toMapNode(node: Node, gateways: ReadonlySet<string>): ClusterMapNode {
   const { name, addresses, zone, isAssumed } = node
   return {
     name,
-    address: knownValue(addresses.effectiveBroadcast) ?? '',
+    address: maskVaultValues(knownValue(addresses.effectiveBroadcast) ?? '', [node]),
     isGateway: gateways.has(name),
     ...(isAssumed && { isAssumed }),
     ...(isCountedOnly(node.draft) && { isCounted: true }),

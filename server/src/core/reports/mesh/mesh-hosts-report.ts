@@ -4,6 +4,7 @@ import { formatList, pluralize } from '../../format/text-format.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
 import { listInterfaceSources } from '../../model/mesh/mesh-interfaces.ts'
 import { isPeerOnly, type StandaloneHost, type StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
+import { hideVaultValues } from '../../model/node/vault-values.ts'
 import { listHubs } from '../../simulation/mesh/mesh-contacts.ts'
 import { getMeshTunnels } from '../../simulation/mesh/mesh-failure.ts'
 import { toOneBasedRange } from '../../source/one-based-range.ts'
@@ -42,13 +43,14 @@ export function toReportedMesh(mesh: StandaloneMesh): ReportedMesh {
     const origin = resolveOrigin(host.span)
     const neighbors = [...mesh.neighbors.get(host)!]
     const mayHaveEndpoint = host.hasUnknownEndpoint || neighbors.some(isPeerOnly)
+    const readers = [host, ...neighbors]
     return {
       name: host.name,
       peerOnly: isPeerOnly(host),
       hub: listHubs(mesh).has(host),
       interfaces: host.interfaces.map(({ interfaceName }) => interfaceName),
-      addresses: host.addresses.map(formatIpAddress),
-      endpoints: host.endpoints,
+      addresses: hideVaultValues(host.addresses.map(formatIpAddress), readers),
+      endpoints: hideVaultValues(host.endpoints, readers),
       ...(host.endpoints.length === 0 && mayHaveEndpoint && { endpointsUnknown: true }),
       peers: neighbors.map(({ name }) => name),
       declaredAt: { file: origin.file.path, line: toOneBasedRange(origin).start.line },

@@ -3,6 +3,7 @@
 import { groupBy } from '../../collections/group-by.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
 import { isPeerOnly, type StandaloneHost, type StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
+import { maskVaultValues } from '../../model/node/vault-values.ts'
 import { listHubs } from '../../simulation/mesh/mesh-contacts.ts'
 import { getMeshTunnels } from '../../simulation/mesh/mesh-failure.ts'
 
@@ -28,7 +29,8 @@ export function buildMeshMap(mesh: StandaloneMesh, maxNamedTunnels: number) {
   return { cluster: mesh.name, isMesh: true as const, sites: datacenters, links, keyspaces: [] }
 }
 
-const formatAddresses = ({ addresses }: StandaloneHost): string => addresses.map(formatIpAddress).join(', ')
+const formatAddresses = (host: StandaloneHost): string =>
+  maskVaultValues(host.addresses.map(formatIpAddress).join(', '), [host])
 
 export function describeMeshHost(host: StandaloneHost): string {
   return [formatAddresses(host), isPeerOnly(host) && 'only known as a peer'].filter(Boolean).join(' · ')

@@ -18,6 +18,7 @@ import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getNumberSetting, getSetting } from '../../model/node/setting.ts'
 import { findStartupConfig } from '../../model/node/settings-validation.ts'
 import { listInternodePorts } from '../../model/node/storage-port.ts'
+import { hideVaultValues } from '../../model/node/vault-values.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getSpanText } from '../../source/span.ts'
@@ -115,7 +116,7 @@ function describePorts(cluster: Cluster): readonly Line[] {
     unique(cluster.nodes.flatMap(node => getPort(node) ?? [])).map(String)
   const storage = list(listInternodePorts)
   const native = list(node => knownValue(getNumberSetting(node, 'native_transport_port')))
-  const seeds = listSeedsWithoutFiles(cluster)
+  const seeds = hideVaultValues(listSeedsWithoutFiles(cluster), [cluster])
 
   // Containers of one deployment share a network without a firewall.
   const mayHaveFirewall = !cluster.nodes.every(isContainerNode)

@@ -12,6 +12,7 @@ import type { StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
 import { hideSettingParts } from '../../model/node/may-show.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getRawNodeSetting, getSetting } from '../../model/node/setting.ts'
+import { hideVaultValues } from '../../model/node/vault-values.ts'
 import { findListSource, listAllNodes, listUnpairedDeclarations } from '../../model/observed/cluster-membership.ts'
 import type { ObservedNode } from '../../model/observed/observed.ts'
 import { findPrintedSetting } from '../../model/observed/observed-settings.ts'
@@ -224,6 +225,8 @@ function toReportedNode(node: Node, cluster: Cluster, settings: readonly string[
   const { addresses, location, observed } = node
   const seeds = toReportedFact(node.seeds)
   const resolvedSeeds = getResolvedSeedMap(cluster).allLists.get(node.declared ?? node)
+  const hide = <T>(value: ReportedFact<T>): ReportedFact<T> =>
+    JSON.stringify(hideVaultValues(value, [node])) === JSON.stringify(value) ? value : hiddenFact
 
   return {
     name: node.name,
@@ -243,12 +246,12 @@ function toReportedNode(node: Node, cluster: Cluster, settings: readonly string[
     }),
     declaredAt: toFileLocation(node.span),
     addresses: {
-      listen: toReportedFact(addresses.listen),
-      broadcast: toReportedFact(node.draft.listed?.address ? addresses.effectiveBroadcast : addresses.broadcast),
-      rpc: toReportedFact(addresses.rpc),
-      broadcastRpc: toReportedFact(addresses.broadcastRpc),
+      listen: hide(toReportedFact(addresses.listen)),
+      broadcast: hide(toReportedFact(node.draft.listed?.address ? addresses.effectiveBroadcast : addresses.broadcast)),
+      rpc: hide(toReportedFact(addresses.rpc)),
+      broadcastRpc: hide(toReportedFact(addresses.broadcastRpc)),
     },
-    seeds: Array.isArray(seeds) ? seeds.map(({ value }) => value.text) : (seeds as ReportedFact<never>),
+    seeds: Array.isArray(seeds) ? hide(seeds.map(({ value }) => value.text)) : (seeds as ReportedFact<never>),
     seedNodes: resolvedSeeds
       ? [...getSeedNodes(resolvedSeeds)].map(({ name }) => name)
       : (seeds as ReportedFact<never>),
@@ -256,6 +259,8 @@ function toReportedNode(node: Node, cluster: Cluster, settings: readonly string[
     settings: Object.fromEntries(settings.map(name => [name, toReportedSetting(node, name)])),
   }
 }
+
+const hiddenFact = { unknown: 'a secret is not shown' }
 
 function getStateField({ config, deployed }: Node): { readonly state?: string } {
   const state = deployed?.isStopped ? 'stopped' : config.state
@@ -294,7 +299,7 @@ function toReportedSetting(node: Node, name: string): NodesReportSetting {
   const value = knownValue(effective)
   const stated = text ?? value
   const shown = stated === undefined ? undefined : hideSettingParts(node, name, stated, spans[0])
-  if (shown === '…') return { value: { unknown: 'a secret is not shown' }, from }
+  if (shown === '…') return { value: hiddenFact, from }
   if (text === undefined) return { value: findPlainClassName(shown) ?? shown ?? toReportedFact(effective), from }
   return { value: typeof value !== 'string' && String(value) === text ? value : text, from }
 }

@@ -12,6 +12,7 @@ import { listAnsweredClusters } from '../../model/cluster/assumed-layout.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { listStandaloneMeshes } from '../../model/mesh/standalone-meshes.ts'
 import type { Node } from '../../model/node/node.ts'
+import { maskVaultValues } from '../../model/node/vault-values.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { listLinks, listZones } from '../../simulation/assessment/single-failures.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
@@ -125,5 +126,5 @@ function formatLocation({ location }: Node): string {
 export function describeNodeLocation(node: Node): string {
   const location = formatLocation(node)
   const address = node.isAssumed ? 'assumed' : knownValue(node.addresses.effectiveBroadcast)
-  return address === undefined ? location : `${location} · ${address}`
+  return address === undefined ? location : `${location} · ${maskVaultValues(address, [node])}`
 }

@@ -3,13 +3,13 @@ import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
-import { getJvmFacts, isJvmOptionsFileReadByNode, redactJvmFlag } from '../../model/node/jvm-facts.ts'
+import { getJvmFacts, isJvmOptionsFileReadByNode } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { outlineScript } from '../../model/node/shipped-script.ts'
 import { baseName } from '../../source/source-file.ts'
 import { isTypoOf } from '../../strings/closest-name.ts'
 import { defineRule, type Violation } from '../rule.ts'
-import { getJavaOptionName } from '../shared/java-option-name.ts'
+import { getJavaOptionName, quoteJavaOption } from '../shared/java-option-name.ts'
 import { findWordSpan, offerReplacement } from '../shared/line-edits.ts'
 
 export default defineRule({
@@ -72,7 +72,7 @@ Xss1m
         if (!isIndented && !/^(?:X|D|XX:|ea\b|javaagent)/.test(line.text)) {
           yield {
             span: line.span,
-            headline: `"${redactJvmFlag(line.text)}" has no effect because the line does not start with a dash`,
+            headline: `"${quoteJavaOption(line.span)}" has no effect because the line does not start with a dash`,
             detail: 'The startup script reads only lines that do.',
             help: 'Write an option that starts with `-`, or turn the line into a comment with `#`',
             entities: [settingEntity(node, getJavaOptionName(line.span))],
@@ -83,7 +83,7 @@ Xss1m
 
         yield {
           span: line.span,
-          headline: `"${redactJvmFlag(line.text)}" has no effect because the line does not start with a dash`,
+          headline: `"${quoteJavaOption(line.span)}" has no effect because the line does not start with a dash`,
           help: isIndented ? 'Remove the indentation' : 'Add `-` before the option',
           entities: [settingEntity(node, getJavaOptionName(line.span))],
           relatedEntities: [node],
@@ -153,7 +153,7 @@ function* checkOverriddenFlags(node: Node): Generator<Violation> {
     if (previous && previous.text !== flag.text)
       yield {
         span: previous.span,
-        headline: `${redactJvmFlag(previous.text)} has no effect because ${redactJvmFlag(flag.text)} overrides it later in the file`,
+        headline: `${quoteJavaOption(previous.span)} has no effect because ${quoteJavaOption(flag.span)} overrides it later in the file`,
         help: 'Keep only the line with the value that you want',
         related: [{ span: flag.span, message: 'overridden here' }],
         entities: [settingEntity(node, getJavaOptionName(previous.span))],
@@ -182,7 +182,7 @@ function* checkSettingProperties(node: Node): Generator<Violation> {
     if (name.startsWith('cassandra.settings.'))
       yield {
         span: flag.span,
-        headline: `${redactJvmFlag(flag.text)} has no effect because settings from system properties are not allowed`,
+        headline: `${quoteJavaOption(flag.span)} has no effect because settings from system properties are not allowed`,
         help: 'To apply it, add `-Dcassandra.config.allow_system_properties=true`',
         entities: [settingEntity(node, getJavaOptionName(flag.span))],
         relatedEntities: [node],

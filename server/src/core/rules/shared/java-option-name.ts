@@ -1,5 +1,6 @@
 /** Names of Java options for use in findings. The value is left out because it may be a secret. */
 import { maskHiddenValues } from '../../model/node/hidden-values.ts'
+import { redactLine } from '../../source/redact-secrets.ts'
 import type { Span } from '../../source/span.ts'
 import { getSpanText } from '../../source/span.ts'
 
@@ -12,3 +13,6 @@ export function getJavaOptionName(span: Span): string {
   const text = written.length < 6 ? written : maskHiddenValues(span).trim()
   return (/^-X(?:m[nsx]|ss)/.exec(text) ?? /^[^=\s"']{0,80}/.exec(text))![0]
 }
+
+/** Returns an option as its excerpt shows it, with `…` for what is hidden. */
+export const quoteJavaOption = (span: Span): string => redactLine(maskHiddenValues(span)).replace(/•+/g, '…')

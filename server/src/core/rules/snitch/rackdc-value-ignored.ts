@@ -2,7 +2,6 @@ import { bulletList, joinParagraphs, joinSentences } from '../../format/message-
 import { text } from '../../format/text.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { locationSourceBySnitch } from '../../model/node/location.ts'
-import { maskMachineMade } from '../../model/node/machine-made.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 
@@ -64,7 +63,7 @@ zone=a
           effect: 'tidies',
           headline: text`${snitch} does not read the key "${entry.key}"`,
           help: 'Remove the line',
-          entities: [settingEntity(rackdc, maskMachineMade(entry.key))],
+          entities: [settingEntity(rackdc, entry.key)],
           relatedEntities: [node, fileEntity(rackdc.file)],
         }
       } else if (!/^(?:true|false)$/i.test(entry.value)) {
@@ -78,7 +77,7 @@ zone=a
             /\s$/.test(entry.value) && 'The value has trailing whitespace.',
           ),
           help: 'Write exactly `true` or `false`, with nothing after it',
-          entities: [settingEntity(rackdc, maskMachineMade(entry.key))],
+          entities: [settingEntity(rackdc, entry.key)],
           relatedEntities: [node, fileEntity(rackdc.file)],
           fixes: () => [
             {

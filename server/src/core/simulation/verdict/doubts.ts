@@ -22,6 +22,7 @@ import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins
 import { listMapFactors } from '../../model/keyspace/map-replicas.ts'
 import { listStatedConflicts } from '../../model/members/stated-conflicts.ts'
 import type { StatedConflict } from '../../model/members/stated-outcome.ts'
+import { hideVaultValues } from '../../model/node/vault-values.ts'
 import { listDisputes } from '../../model/observed/differences.ts'
 import { findKeyspaceListProblem, type KeyspaceListProblem } from '../../model/observed/keyspace-evidence.ts'
 import { findUnansweredView, isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
@@ -210,7 +211,7 @@ function listDatacenterDoubts(cluster: PreparedCluster, { coversKeyspace }: Expe
 }
 
 export function createMissingNodesDoubt(cluster: Cluster): Doubt {
-  const seeds = listSeedsWithoutFiles(cluster)
+  const seeds = hideVaultValues(listSeedsWithoutFiles(cluster), [cluster])
   const knownCount = cluster.nodes.filter(({ isAssumed }) => !isAssumed).length
   const areMistaken = seeds.length > 0 && seeds.length === listMistakenSeeds(cluster).size
   return { reason: 'missing-nodes', knownCount, seeds, areMistaken }

@@ -8,6 +8,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getPeerHost } from '../../model/mesh/host-graph.ts'
 import type { RouteEnd, RouteFault } from '../../model/mesh/route-faults.ts'
 import { chooseRouteChange, listAllowedPrefixes } from '../../model/mesh/route-prefixes.ts'
+import { hideVaultValues } from '../../model/node/vault-values.ts'
 
 export function describeRouteFault(cluster: Cluster, fault: RouteFault): Text {
   const [sources, targets] = [fault.sources, fault.targets].map(ends => nameRouteEnds(cluster, ends))
@@ -28,8 +29,9 @@ export const formatPrefixes = (prefixes: readonly IpPrefix[]): string =>
   formatList(unique(prefixes.map(formatIpPrefix)).sort(), 3)
 
 function describeCause(cluster: Cluster, fault: RouteFault): Text {
+  const format = (prefixes: readonly IpPrefix[]) => hideVaultValues(formatPrefixes(prefixes), [cluster])
   const { host, next } = fault
-  const own = formatPrefixes([...fault.targets].flatMap(({ site }) => site?.ownRoute?.prefix ?? []))
+  const own = format([...fault.targets].flatMap(({ site }) => site?.ownRoute?.prefix ?? []))
   switch (fault.kind) {
     case 'own-lan':
       return text`${host} routes its own LAN ${own} into the tunnel`
@@ -38,7 +40,7 @@ function describeCause(cluster: Cluster, fault: RouteFault): Text {
     case 'tunnel':
       return text`${host} has no tunnel to ${next}`
     case 'table':
-      return text`no route of ${host} sends ${formatPrefixes(listAllowedPrefixes(fault))} into the tunnel`
+      return text`no route of ${host} sends ${format(listAllowedPrefixes(fault))} into the tunnel`
     case 'peer':
       return text`${host} does not list ${next} as a peer`
     case 'route': {
@@ -47,8 +49,8 @@ function describeCause(cluster: Cluster, fault: RouteFault): Text {
         removed: [wrong],
       } = chooseRouteChange(cluster, fault)
       return wrong
-        ? text`${host} routes ${formatIpPrefix(wrong.prefix)} to ${getPeerHost(cluster.mesh!, wrong.peer).name} instead of ${next}`
-        : text`${host} has no route to ${formatPrefixes(added)}`
+        ? text`${host} routes ${format([wrong.prefix])} to ${getPeerHost(cluster.mesh!, wrong.peer).name} instead of ${next}`
+        : text`${host} has no route to ${format(added)}`
     }
   }
 }

@@ -9,11 +9,11 @@
 import { memoize } from '../../cache/memoize.ts'
 import { hasHiddenValue, maskHiddenValues } from '../../model/node/hidden-values.ts'
 import { maskMachineMade } from '../../model/node/machine-made.ts'
+import { mayShow } from '../../model/node/may-show.ts'
 import { redactConfigLine } from '../../project-config/config-secrets.ts'
 import { getLineStarts, getLineText } from '../../source/line-index.ts'
 import {
   containsSecret,
-  isHarmlessValue,
   maskSecret,
   redactLine,
   redactLineInContext,
@@ -57,8 +57,10 @@ const classifyFile = memoize(
 
 const isProjectConfig = ({ path }: SourceFile): boolean => detectFileKindByName(path) === 'foretell-yaml'
 
-function isHarmless(key: string, value: string): boolean {
-  return isHarmlessValue(value) || (key === 'name' && /^["']?[A-Z][A-Z\d_]*["']?$/.test(value))
+/** Asks only about the value, because a line with the name of a secret is masked already. */
+function isHarmless(key: string, text: string): boolean {
+  const isVariableName = key === 'name' && /^["']?[A-Z][A-Z\d_]*["']?$/.test(text)
+  return isVariableName || mayShow({ place: 'variable', key: '', text, span: undefined })
 }
 
 /**
@@ -197,7 +199,7 @@ function isForeignClientLine({ path, text: all }: SourceFile, text: string): boo
     path.endsWith('.conf') &&
     !isKnown &&
     !/^[{[]$/.test(value) &&
-    !isHarmlessValue(value) &&
+    !isHarmless('', value) &&
     !all.includes('[Interface]') &&
     !all.includes('[Peer]')
   )
