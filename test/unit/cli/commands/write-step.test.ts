@@ -1,9 +1,13 @@
 /** Tests that `plan --write` makes the edits of one step, all or none, and shows no secret. */
 import { expect, test } from 'vitest'
 import { createKey } from '../../../support/file-editor.ts'
+import { isFullSize } from '../../../support/test-size.ts'
 import { commitNewCluster } from '../memory-repository.ts'
 
 const addNode = 'plan add-node --dc east --new db4=10.1.0.14,r1,198.51.100.4 --write'.split(' ')
+
+/** These follow a plan of many steps to its end. */
+const longTest = test.runIf(isFullSize)
 
 test('each call writes one step, once the one before is committed and filled in', async () => {
   const repository = await commitNewCluster('east:3')
@@ -24,7 +28,7 @@ test('each call writes one step, once the one before is committed and filled in'
   expect((await repository.foretell('check')).status).toBe(0)
 })
 
-test('a new datacenter is written to its end, past the step that removes its mark', async () => {
+longTest('a new datacenter is written to its end, past the step that removes its mark', async () => {
   const repository = await commitNewCluster('east:3', '--network', 'none')
   const command = 'plan add-datacenter --dc west --new db4=10.2.0.11,r1 --write'.split(' ')
   for (const step of [2, 3, 4, 5]) {
@@ -91,7 +95,7 @@ test('the last edit of a replacement names the start of the node, which has no c
   )
 })
 
-test('a dead seed is replaced at a new address to the end, and neither command objects to a step', async () => {
+longTest('a dead seed is replaced at a new address to the end, and neither command objects to a step', async () => {
   const repository = await commitNewCluster('east:4', '--network', 'none')
   const command = 'plan replace-node --node db2 --to 10.1.0.22 --write'.split(' ')
 
