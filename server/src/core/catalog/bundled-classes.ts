@@ -122,3 +122,8 @@ export function listSuggestedClasses(series: VersionSeries, setting: string): re
     .filter(name => !classSetting.internal?.includes(name))
     .map(name => (classSetting.suggestQualified ? classSetting.package + name : name))
 }
+
+/** Shortens `org.apache.cassandra.locator.SimpleSnitch` to `SimpleSnitch`. A third-party class keeps its full name. */
+export function toSimpleClassName(name: string): string {
+  return name.startsWith('org.apache.cassandra.') ? name.slice(name.lastIndexOf('.') + 1) : name
+}

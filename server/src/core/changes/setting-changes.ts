@@ -4,6 +4,7 @@
  */
 
 import { memoize, memoizeWithKey } from '../cache/memoize.ts'
+import { toSimpleClassName } from '../catalog/bundled-classes.ts'
 import { getLatestSettingName } from '../catalog/settings-catalog.ts'
 import { allVersionSeries } from '../catalog/versions/version-series.ts'
 import { unique } from '../collections/lists.ts'
@@ -15,7 +16,6 @@ import { getSpanText, type Span } from '../source/span.ts'
 import type { ParsedCassandraYaml } from '../syntax/parsed-file.ts'
 import type { YamlEntry, YamlNode } from '../syntax/yaml/yaml-tree.ts'
 import { getEffectiveSetting, type SettingValue } from '../validation/cassandra-yaml/settings/effective-setting.ts'
-import { toSimpleClassName } from '../validation/cassandra-yaml/settings/raw-setting.ts'
 import { type EditedSpan, findEditedSpan } from './edited-span.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
 

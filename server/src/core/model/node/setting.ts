@@ -6,14 +6,11 @@
  */
 
 import { memoizeByKey } from '../../cache/memoize.ts'
+import { toSimpleClassName } from '../../catalog/bundled-classes.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { absent, type Fact, known, knownValue, unknown } from '../../source/fact.ts'
 import { getEffectiveSetting, type SettingValue } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
-import {
-  getRawClassName,
-  getRawSetting,
-  toSimpleClassName,
-} from '../../validation/cassandra-yaml/settings/raw-setting.ts'
+import { getRawClassName, getRawSetting } from '../../validation/cassandra-yaml/settings/raw-setting.ts'
 import { getSettingDisplayName } from '../../validation/cassandra-yaml/settings/setting-entries.ts'
 import { findObservedSetting } from '../observed/observed-settings.ts'
 import { getSettingOverImageDefaults } from './image-defaults.ts'

@@ -1,12 +1,12 @@
 /** The stages that a plan leaves out because the files have them. Files do not show what the nodes have loaded. */
 
+import { toSimpleClassName } from '../../catalog/bundled-classes.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getRawNodeSetting } from '../../model/node/setting.ts'
 import { findPrintedSetting, listSettingsOutputs } from '../../model/observed/observed-settings.ts'
 import { knownValue } from '../../source/fact.ts'
-import { toSimpleClassName } from '../../validation/cassandra-yaml/settings/raw-setting.ts'
 import { hasEdits, type PlannedStep } from '../plan.ts'
 import type { PlanPrecondition, PlanStep } from '../procedure.ts'
 

@@ -3,6 +3,7 @@
  * a node are read this way, because they are the same in every version.
  */
 
+import { toSimpleClassName } from '../../../catalog/bundled-classes.ts'
 import {
   findConfigClassProperty,
   findSettingNameInSeries,
@@ -43,11 +44,6 @@ export function getRawClassName(
 ): Fact<string> {
   const fact = withDefault(series, name, readRawText(yaml, series, name, findClassNameNode))
   return fact.kind === 'known' ? known(toSimpleClassName(fact.value), fact.span) : fact
-}
-
-/** Shortens `org.apache.cassandra.locator.SimpleSnitch` to `SimpleSnitch`. A third-party class keeps its full name. */
-export function toSimpleClassName(name: string): string {
-  return name.startsWith('org.apache.cassandra.') ? name.slice(name.lastIndexOf('.') + 1) : name
 }
 
 /** Returns the default from the version's `Config` class as text, such as `10s`, or undefined if there is none. */

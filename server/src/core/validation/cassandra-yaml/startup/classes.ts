@@ -3,12 +3,16 @@
  * bundled classes, and what those classes require of other settings.
  */
 
-import { acceptsSimpleClassName, findClassSettingSpec, listBundledClasses } from '../../../catalog/bundled-classes.ts'
+import {
+  acceptsSimpleClassName,
+  findClassSettingSpec,
+  listBundledClasses,
+  toSimpleClassName,
+} from '../../../catalog/bundled-classes.ts'
 import { isSeriesBefore, isSince, listSeriesBefore } from '../../../catalog/cassandra-version.ts'
 import { getSettingsCatalog } from '../../../catalog/settings-catalog.ts'
 import { absent, type Fact, known, knownValue, unknown } from '../../../source/fact.ts'
 import { isLoadedYamlBean, isLoadedYamlMap, type LoadedSettingValue, unknownLoadedValue } from '../load/loaded-value.ts'
-import { toSimpleClassName } from '../settings/raw-setting.ts'
 import { isThirdPartyClass } from './addresses.ts'
 import {
   getStartupSettingAmount,
