@@ -263,6 +263,44 @@ test('a command points to the line of an address in a vault', async () => {
   expect(output).not.toMatch(/^ *\+ .*•/m)
 })
 
+test('a host name that is partly from a vault is hidden whole', async () => {
+  const plant = (relay: string) => {
+    const files = plantAddresses({ relay })
+    const [path, line] = [
+      'templates/cassandra.yaml.j2',
+      "broadcast_rpc_address: {{ relay | default('a') }}.example.net",
+    ]
+    return files.set(
+      path,
+      `${files.get(path)!.replace('{{ seeds }}', "{{ seeds }},{{ relay | default('a') }}.lan")}${line}\n`,
+    )
+  }
+  const lines = [
+    ['nodes', '--format', 'json'],
+    ['check', '--verbose'],
+    ['diff', '--base', 'base'],
+  ]
+  const output = await readOutputs(plant(createSecret('issued')), plant(createSecret('issued')), lines)
+  expect(findLeaks(output, secrets)).toEqual([])
+  expect(output).toContain('broadcast_rpc_address')
+})
+
+test.each([
+  ["comment = 'sync @@'", "comment = '@@'"],
+  ["comment = 'sync'", "comment = 'sync @@"],
+  ["compression = {'class': 'org.acme.Seal', 'kms': '@@'}", "compression = {'class': 'org.acme.Seal', 'kms': '@@'}"],
+  ["comment = ''", "compression {'class': 'org.acme.Seal', 'kms': '@@'}"],
+])('a token is not shown if a table goes from %j to %j', async (...options) => {
+  const [base, now] = options.map(option => {
+    const keyspace = "CREATE KEYSPACE mail WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};"
+    const table = `CREATE TABLE mail.box (id int PRIMARY KEY)\nWITH ${option.replace('@@', createSecret('issued'))};`
+    return healthyCluster(1, 3).set('mail.cql', `${keyspace}\n${table}\n`)
+  }) as [Files, Files]
+  const output = await readOutputs(base, now, [['check'], ['diff', '--base', 'base'], ['plan', '--base', 'base']])
+  expect(findLeaks(output, secrets)).toEqual([])
+  expect(output).toContain('mail.cql')
+})
+
 const damages: Readonly<Record<string, (line: string) => string>> = {
   'a misspelled key': line => line.replace(/([a-z]{2})[a-z]/i, '$1'),
   'no separator': line => line.replace(/ ?(?::(?= )|=)/, ''),

@@ -13,7 +13,7 @@ import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import { detectFileKindByName } from '../../syntax/file-kind.ts'
 import { detectNodeFileByContent } from '../../syntax/node-file-detection.ts'
 import { looksLikeCassandraYaml } from '../../syntax/yaml/cassandra-yaml-detection.ts'
-import { maskMachineMade } from './machine-made.ts'
+import { maskCqlStrings, maskMachineMade } from './machine-made.ts'
 import { mayShow, type PlacedValue } from './may-show.ts'
 import { isInSecretStore } from './secret-origins.ts'
 
@@ -27,7 +27,7 @@ const findPlace = memoize((file: SourceFile): PlacedValue['place'] | undefined =
   if (kind === 'cassandra-yaml') return isRendered(file) || looksLikeCassandraYaml(file) ? 'setting' : undefined
   if (kind === 'wireguard') return /^ {0,9}\[(?:Interface|Peer)/im.test(file.text) ? kind : undefined
   if (kind === 'jvm-options' || kind === 'cassandra-env') return 'java-option'
-  return kind === 'rackdc' ? kind : undefined
+  return kind === 'rackdc' || kind === 'cql' ? kind : undefined
 })
 
 /** Returns the text of a span, or the text that an edit puts there, with dots for what is hidden. */
@@ -89,10 +89,11 @@ const exemptPattern = /^[ \t]{0,99}(?:cluster_name|dc|dc_suffix|rack|PublicKey)[
 function maskLine(line: string, above: string, { file, start: offset }: Span, isWritten: boolean): string {
   if (exemptPattern.test(line)) return line
   const place = findPlace(file)
-  if (!place && !isRendered(file) && isInSecretStore(createSpan(file, offset, offset))) {
+  if ((!place || place === 'cql') && !isRendered(file) && isInSecretStore(createSpan(file, offset, offset))) {
     const [key = ''] = /^[ -]{0,99}\w[\w.-]{0,199} ?[:=]/.exec(line) ?? []
     return key + maskSecret(line.slice(key.length))
   }
+  if (place === 'cql') return maskCqlStrings(line)
 
   // Outside the values that are allowed, nothing is known about a word.
   const masked = (place ? maskMachineMade(line) : line).split('')

@@ -1,7 +1,7 @@
 /** Recognizes what a machine has made up, such as a token or a UUID, in text whose meaning is not known. */
 
 import { listJavaFlagNames } from '../../catalog/java-flags.ts'
-import { maskSecret } from '../../source/redact-secrets.ts'
+import { maskSecret, redactMessage } from '../../source/redact-secrets.ts'
 
 /** Also matches a UUID that has lost a character. */
 const uuidPattern = /[\da-f]{4}-[\da-f]{3,4}-[\da-f]{3,4}-[\da-f]{3,4}/i
@@ -11,6 +11,13 @@ export const maskMachineMade = (text: string): string =>
   text.replace(/[\w+-]{12,4000}/g, (word, start: number) =>
     isMachineMade(word) && !/^i(?:p)?-[\da-f-]{8,17}\./.test(text.slice(start, start + 24)) ? maskSecret(word) : word,
   )
+
+/**
+ * A comment or an option of a table may have a token. Outside quotes, such a word is a name. A key is masked first,
+ * because its slashes would split it into words.
+ */
+export const maskCqlStrings = (text: string): string =>
+  text.replace(/'[^']*'?/g, part => maskMachineMade(redactMessage(part)))
 
 function isMachineMade(word: string): boolean {
   if (uuidPattern.test(word)) return true

@@ -18,14 +18,14 @@ import type { Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import type { SettingValue } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 import { splitJvmFlag } from './jvm-facts.ts'
-import { maskMachineMade } from './machine-made.ts'
+import { maskCqlStrings, maskMachineMade } from './machine-made.ts'
 import type { Node } from './node.ts'
 import { hasSecretOrigin } from './secret-origins.ts'
 import { getSetting } from './setting.ts'
 
 export interface PlacedValue {
   /** A `variable` may feed anything. A `field` is known to be no free text, as in foretell.yaml. */
-  readonly place: 'setting' | 'java-option' | 'wireguard' | 'rackdc' | 'variable' | 'field'
+  readonly place: 'setting' | 'java-option' | 'wireguard' | 'rackdc' | 'cql' | 'variable' | 'field'
   /** The dotted path of a setting, or the name of an option such as `-Xmx` or `MTU`. */
   readonly key: string
   readonly text: string
@@ -73,6 +73,8 @@ export function hideSettingParts(node: Node, key: string, value: SettingValue, o
 /** Checks that a program defines the key, and that its value is no free text such as a command. */
 function isKnownPlace({ place, key, text, isQuoted }: PlacedValue): boolean {
   switch (place) {
+    case 'cql':
+      return maskCqlStrings(text) === text
     case 'variable':
     case 'field':
       return place === 'field'

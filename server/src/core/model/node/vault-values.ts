@@ -7,7 +7,13 @@ import { memoize } from '../../cache/memoize.ts'
 import { formatIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { findLineAt, offsetToPosition } from '../../source/line-index.ts'
-import { getRenderedFileHost, isRendered, listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
+import {
+  getOriginChain,
+  getRenderedFileHost,
+  isRendered,
+  listOriginFiles,
+  resolveOrigin,
+} from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
@@ -28,11 +34,11 @@ const wordPattern = /(?<![\w:])[\da-f]{0,4}(?::[\da-f]{0,4}){2,7}|\w(?:[\w.-]{0,
 
 /** An address, a host name or a number. One up to 100 could not be told from the counts and shares in a sentence. */
 const valuePattern =
-  /^(?:(?!100$)\d{3,20}|\d{1,3}(?:\.\d{1,3}){3}|[a-z][a-z\d.-]{0,250}\.[a-z]{1,63}|[\da-f]{0,4}:[\da-f:]{1,38})$/
+  /^(?:(?!100$)\d{3,20}|\d{1,3}(?:\.\d{1,3}){3}|[\w.-]{1,250}\.[a-z]{2,63}|[\da-f]{0,4}:[\da-f:]{1,38})$/
 
 function normalize(word: string): string {
   const address = word.includes(':') && parseIpAddress(word)
-  return address ? formatIpAddress(address) : word
+  return address ? formatIpAddress(address) : word.toLowerCase()
 }
 
 function listInFile(file: SourceFile): readonly (readonly [string, Span])[] {
@@ -41,17 +47,33 @@ function listInFile(file: SourceFile): readonly (readonly [string, Span])[] {
     const segment = createSpan(file, file.segments[index - 1]?.end ?? 0, end)
     if (!comesFromVault(segment)) return []
 
-    return [...getSpanText(segment).matchAll(wordPattern)].flatMap(({ 0: word, index: offset }) => {
-      const start = segment.start + offset
+    const whole = widenToWords(segment)
+    return [...getSpanText(whole).matchAll(wordPattern)].flatMap(({ 0: word, index: offset }) => {
+      const start = whole.start + offset
       if (!valuePattern.test(normalize(word))) return []
 
       // The words of a comment or a path, such as `cassandra.yaml`, are in Foretell's own sentences too.
       const lead = file.text.slice(Math.max(findLineAt(file, start).start, start - 200), start)
       if (lead.includes('#') || lead.endsWith('/')) return []
-      return [[normalize(word), narrowToWord(resolveOrigin(createSpan(file, start, start + word.length)), word)]]
+
+      // A word that is only partly from the vault is found whole in its template.
+      const span = createSpan(file, start, start + word.length)
+      const isWhole = segment.start <= span.start && span.end <= segment.end
+      return [[normalize(word), isWhole ? narrowToWord(resolveOrigin(span), word) : locateInTemplate(span)]]
     })
   })
 }
+
+/** A vault may have only a part of a name, as in `{{ vault_relay }}.example.net`. */
+function widenToWords({ file, start, end }: Span): Span {
+  const isInWord = (offset: number) => /[\w.-]/.test(file.text.charAt(offset))
+  let [from, to] = [start, end]
+  while (start - from < 253 && isInWord(from) && isInWord(from - 1)) from--
+  while (to - end < 253 && isInWord(to - 1) && isInWord(to)) to++
+  return createSpan(file, from, to)
+}
+
+const locateInTemplate = (span: Span): Span => getOriginChain(span)[0]
 
 /** A computed value maps to the whole of its variable. */
 const narrowToWord = (origin: Span, word: string): Span => findWhole(origin, word) ?? origin
@@ -91,10 +113,10 @@ function mergeValues(files: readonly SourceFile[], nodes: readonly Node[]): Vaul
   for (const file of files) for (const [word, span] of findValues(file)) if (!values.has(word)) values.set(word, span)
 
   // Every answer is about these names.
-  for (const file of files) values.delete(getRenderedFileHost(file)?.name ?? '')
+  for (const file of files) values.delete(normalize(getRenderedFileHost(file)?.name ?? ''))
   for (const { name, clusterName, location } of nodes)
     for (const each of [name, ...[clusterName, location.datacenter, location.rack].map(knownValue<string>)])
-      values.delete(each ?? '')
+      values.delete(normalize(each ?? ''))
   return values
 }
 

@@ -9,10 +9,9 @@ import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.t
 import { standsForSeveral } from '../../model/cluster/shared-settings.ts'
 import type { InputState } from '../../model/input-state.ts'
 import type { StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
-import { hideSettingParts } from '../../model/node/may-show.ts'
+import { hideSettingParts, mayShow } from '../../model/node/may-show.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getRawNodeSetting, getSetting } from '../../model/node/setting.ts'
-import { hideVaultValues } from '../../model/node/vault-values.ts'
 import { findListSource, listAllNodes, listUnpairedDeclarations } from '../../model/observed/cluster-membership.ts'
 import type { ObservedNode } from '../../model/observed/observed.ts'
 import { findPrintedSetting } from '../../model/observed/observed-settings.ts'
@@ -223,10 +222,12 @@ function toReportedClients(client: Client): readonly ReportedClient[] {
 
 function toReportedNode(node: Node, cluster: Cluster, settings: readonly string[]): ReportedNode {
   const { addresses, location, observed } = node
-  const seeds = toReportedFact(node.seeds)
+  const allSeeds = toReportedFact(node.seeds)
   const resolvedSeeds = getResolvedSeedMap(cluster).allLists.get(node.declared ?? node)
-  const hide = <T>(value: ReportedFact<T>): ReportedFact<T> =>
-    JSON.stringify(hideVaultValues(value, [node])) === JSON.stringify(value) ? value : hiddenFact
+  const isShown = (span: Span | undefined) => mayShow({ place: 'field', key: '', text: '', span, node })
+  const toAddress = (fact: Fact<string>) =>
+    fact.kind === 'absent' || isShown(fact.span) ? toReportedFact(fact) : hiddenFact
+  const seeds = knownValue(node.seeds)?.some(({ span }) => !isShown(span)) ? hiddenFact : allSeeds
 
   return {
     name: node.name,
@@ -246,15 +247,15 @@ function toReportedNode(node: Node, cluster: Cluster, settings: readonly string[
     }),
     declaredAt: toFileLocation(node.span),
     addresses: {
-      listen: hide(toReportedFact(addresses.listen)),
-      broadcast: hide(toReportedFact(node.draft.listed?.address ? addresses.effectiveBroadcast : addresses.broadcast)),
-      rpc: hide(toReportedFact(addresses.rpc)),
-      broadcastRpc: hide(toReportedFact(addresses.broadcastRpc)),
+      listen: toAddress(addresses.listen),
+      broadcast: toAddress(node.draft.listed?.address ? addresses.effectiveBroadcast : addresses.broadcast),
+      rpc: toAddress(addresses.rpc),
+      broadcastRpc: toAddress(addresses.broadcastRpc),
     },
-    seeds: Array.isArray(seeds) ? hide(seeds.map(({ value }) => value.text)) : (seeds as ReportedFact<never>),
+    seeds: Array.isArray(seeds) ? seeds.map(({ value }) => value.text) : (seeds as ReportedFact<never>),
     seedNodes: resolvedSeeds
       ? [...getSeedNodes(resolvedSeeds)].map(({ name }) => name)
-      : (seeds as ReportedFact<never>),
+      : (allSeeds as ReportedFact<never>),
     files: node.files.map(({ path }) => path),
     settings: Object.fromEntries(settings.map(name => [name, toReportedSetting(node, name)])),
   }

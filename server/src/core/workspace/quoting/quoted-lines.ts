@@ -8,7 +8,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { hasHiddenValue, maskHiddenValues } from '../../model/node/hidden-values.ts'
-import { maskMachineMade } from '../../model/node/machine-made.ts'
+import { maskCqlStrings, maskMachineMade } from '../../model/node/machine-made.ts'
 import { mayShow } from '../../model/node/may-show.ts'
 import { redactConfigLine } from '../../project-config/config-secrets.ts'
 import { getLineStarts, getLineText } from '../../source/line-index.ts'
@@ -72,7 +72,7 @@ export function redactQuotedLine(file: SourceFile, line: number, subject?: LineR
   const redacted = redactLineInContext(index => getLineText(file, index), line)
   if (classifyFile(file) === 'output') return maskSavedSecrets(file, line, redacted)
   if (classifyFile(file) === 'code') return maskOtherLiterals(file, line, subject)
-  if (classifyFile(file) === 'cql') return maskQueryValues(file, line, redacted)
+  if (classifyFile(file) === 'cql') return maskCqlStrings(maskQueryValues(file, line, redacted))
 
   const hidden = maskLine(file, line)
   const byName =
