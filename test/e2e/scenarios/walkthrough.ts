@@ -54,6 +54,13 @@ async function openEmptyWindow({ editor: { page } }: Stage): Promise<void> {
   await page.locator('.activitybar').getByRole('tab', { name: 'Foretell' }).waitFor()
 }
 
+/** The window, the extension and the step start one after the other, so each gets a wait of its own. */
+async function copySample({ editor, folder, status }: Stage): Promise<void> {
+  await editor.pickFolder(folder, 'own', 'Copy Here')
+  await editor.page.locator('.explorer-folders-view', { hasText: 'schema.cql' }).waitFor()
+  await status('2 datacenters')
+}
+
 async function askForDublin({ editor, verdict, whatIf }: Stage): Promise<void> {
   await editor.quickInput.getByText('What if this fails?').waitFor()
   await editor.typeInPalette('dublin for 6h')
@@ -79,7 +86,7 @@ export async function run(stage: Stage): Promise<void> {
 
   await step('the first button opens the sample at its warning, whose fix ends it', async () => {
     await press('warning', 'Show the Warning')
-    await pickFolder(folder, 'own', 'Copy Here')
+    await copySample(stage)
     await hover('Raise the RF of shop to 3').waitFor()
     await page.locator('.markers-panel .monaco-list-row', { hasText: 'fails when one node in dublin' }).waitFor()
     await expectDone('warning')
@@ -111,24 +118,26 @@ export async function run(stage: Stage): Promise<void> {
       await expectDone('open', false)
       await press('open', 'Open Folder')
       await pickFolder(join(folder, 'own'), 'copies', 'OK')
+      await page.locator('.explorer-folders-view', { hasText: 'copies' }).waitFor()
       await status('3 nodes')
       await expectDone('open')
 
       await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
       await page.evaluate('navigator.clipboard.writeText("Cannot achieve consistency level LOCAL_QUORUM")')
       await press('open', 'Diagnose Output')
-      await page.locator('.tab.active', { hasNotText: /Welcome|Walkthrough/ }).waitFor()
+      const diagnosis = page.frameLocator('iframe.webview.ready').last().frameLocator('iframe#active-frame')
+      await diagnosis.getByText('needs 2 of 2 replicas in dc1').waitFor()
       await picture('diagnosed')
     },
   )
 
-  await step('a new cluster is sketched, and its map writes the files of that design', async () => {
+  await step('a new cluster is sketched, and the button of its map keeps that design', async () => {
     await press('sketch', 'New Cluster')
     await quickInput.getByText('its number of nodes').waitFor()
     await editor.typeInPalette('fra:4,dub:3')
     await page.keyboard.press('Enter')
     await whatIf.getByRole('button', { name: 'Write the files…' }).click()
-    await quickInput.getByText(/New Cluster: .*7 nodes|New Cluster: .*fra/).waitFor()
+    await quickInput.getByText('New Cluster: fra:4,dub:3').waitFor()
     await picture('design')
     await page.keyboard.press('Escape')
     await expectDone('sketch')
@@ -149,7 +158,7 @@ export async function startAtQuestion(stage: Stage): Promise<void> {
   await stage.step('in an empty window, the third button copies the sample and takes the question', async () => {
     await openEmptyWindow(stage)
     await useWalkthrough(stage).press('simulate', 'Simulate Failure')
-    await stage.editor.pickFolder(stage.folder, 'own', 'Copy Here')
+    await copySample(stage)
     await askForDublin(stage)
     await stage.picture('failure')
   })
