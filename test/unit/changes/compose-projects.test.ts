@@ -47,8 +47,13 @@ test.each([
   expect(output).toContain('Revert this edit')
 })
 
+test.each(['.', 'stack'])('the first name of a project at the root must be checked, with the file in %s', async to => {
+  const output = await diff('.', to, writeProject('name: shop'))
+  expect(output).toMatch(/warning change\/storage-replaced: Node one may start without its data/)
+  expect(output).toContain('only if `docker compose ls` shows the project as `shop`')
+})
+
 test.each<[string, Parameters<typeof diff>]>([
-  ['the project at the root gets a name', ['.', '.', writeProject('name: shop')]],
   ['the folder has the name that is removed', ['shop', 'shop', plain, writeProject('name: shop')]],
   ['the file stays at the root', ['.', '.', `${plain}# edited\n`]],
   ['the folder keeps its last name', ['stack', 'ops/stack']],

@@ -97,20 +97,22 @@ function isSameStorage(a: StorageLocation, b: StorageLocation): boolean {
   if (a.path !== b.path) return false
   if (left.defaultProject !== undefined && right.defaultProject !== undefined)
     return left.defaultProject === right.defaultProject && left.name === right.name
-  // At the root, stating the project or a full name such as `shop_data` is the only way to keep a volume for certain.
-  if (left.defaultProject === '') return right.name.endsWith(`_${left.name}`)
-  return right.defaultProject !== '' && getFullName(left) === getFullName(right)
+  // A project at the root is named after the folder of the checkout, which is unknown.
+  return left.defaultProject !== '' && right.defaultProject !== '' && getFullName(left) === getFullName(right)
 }
 
 const getFullName = ({ name, defaultProject }: MountedVolume): string =>
   defaultProject === undefined ? name : `${defaultProject}_${name}`
 
-/** Finds the name that the checkout's folder must have, if a volume loses its stated name at the root. */
+/** Finds the name that the checkout's folder must have, if a volume at the root gains or loses a stated name. */
 export function findKeepingCheckout({ before, after }: BeforeAfter<StorageLocation>): string | undefined {
-  const [old, volume] = [before.volume, after.volume]
-  if (old?.kind !== 'volume' || old.defaultProject !== undefined || volume?.defaultProject !== '') return undefined
-  const suffix = `_${volume.name}`
-  return before.path === after.path && old.name.endsWith(suffix) ? old.name.slice(0, -suffix.length) : undefined
+  const volumes = [before.volume, after.volume].filter(volume => volume?.kind === 'volume')
+  const named = volumes.find(volume => volume?.defaultProject === undefined)
+  const atRoot = volumes.find(volume => volume?.defaultProject === '')
+  if (!named || !atRoot || before.path !== after.path) return undefined
+
+  const suffix = `_${atRoot.name}`
+  return named.name.endsWith(suffix) ? named.name.slice(0, -suffix.length) : undefined
 }
 
 /** Finds the first directory whose storage differs. The data directories come before the commit log. */

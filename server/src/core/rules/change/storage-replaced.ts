@@ -28,7 +28,7 @@ export default defineRule({
       'The Compose project or the StatefulSet is renamed. A project without `name` is named after its folder.',
     ),
     'The finding is an error if a node in a multi-node cluster loses data files that were on a persistent volume. ' +
-      'All other cases are warnings.',
+      'All other cases are warnings, and so is the first `name` of a project at the root, whose old name is unknown.',
   ),
   rationale: joinParagraphs(
     'The node will not find its files, because Docker and Kubernetes do not copy them to a new volume.',
@@ -98,7 +98,7 @@ services:
       const losesData = change.setting === 'data_file_directories' && isPersistent(change.before)
       yield {
         span: change.span,
-        effect: losesData && !isDevelopmentCluster(cluster) ? 'loses-data' : 'breaks-later',
+        effect: losesData && !findFirstName(change) && !isDevelopmentCluster(cluster) ? 'loses-data' : 'breaks-later',
         ...describeChange(pair, change),
         entities: [pair.after],
         cause: `${change.setting} ${change.before.volume?.kind} ${change.after.volume?.kind}`,
@@ -106,6 +106,10 @@ services:
     }
   },
 })
+
+/** Stating the name is how a project keeps its volumes, but at the root no file shows whether it is the right one. */
+const findFirstName = (change: BeforeAfter<StorageLocation>): string | undefined =>
+  change.before.volume?.defaultProject === '' ? findKeepingCheckout(change) : undefined
 
 function describeChange(pair: BeforeAfter<Node>, { setting, before, after }: StorageChange): ViolationText {
   const [oldStorage, newStorage] = describeStorageChange({ before, after })
@@ -124,7 +128,7 @@ function describeChange(pair: BeforeAfter<Node>, { setting, before, after }: Sto
       oldStorage === newStorage
         ? `After this edit, ${after.directory} will no longer point to those files.`
         : `This edit switches ${after.directory} to ${newStorage}, but does not copy the files.`,
-      checkout && `That is the same volume only if Compose runs in a folder named ${code(checkout)}.`,
+      checkout && `That is the same volume only if the folder of the project at the root is named ${code(checkout)}.`,
       !isPersistent(after) && `Anything written to ${after.directory} will be lost when the ${unit} is deleted.`,
       isRejected && 'Kubernetes will reject this edit of the StatefulSet. Do not recreate the StatefulSet to force it.',
       isPersistent(before) && isPersistent(after) && `To move the files, work on one node at a time: ${moveFiles}.`,
@@ -133,7 +137,11 @@ function describeChange(pair: BeforeAfter<Node>, { setting, before, after }: Sto
   }
 }
 
-function adviseOnOldVolume({ before: { volume: old }, after: { volume } }: BeforeAfter<StorageLocation>): string {
+function adviseOnOldVolume(change: BeforeAfter<StorageLocation>): string {
+  const stated = findFirstName(change)
+  if (stated) return `Deploy this edit only if \`docker compose ls\` shows the project as ${code(stated)}`
+
+  const [old, volume] = [change.before.volume, change.after.volume]
   const project = old!.defaultProject
   const isMoved = volume?.name === old!.name && volume.defaultProject !== undefined && volume.defaultProject !== project
   if (project === undefined || !isMoved) return 'Revert this edit to keep the old volume'
