@@ -65,7 +65,7 @@ test('with a repository, every output links to it', async () => {
 test('the page and the anchor of every rule exist', () => {
   const isMissing = (id: string) => {
     const [path, anchor] = getRuleDocsPath(id).split('#')
-    const headings = readFileSync(join(import.meta.dirname, '../../..', path!), 'utf8').match(/(?<=^## ).*/gm)!
+    const headings = readFileSync(join(import.meta.dirname, '../../../..', path!), 'utf8').match(/(?<=^## ).*/gm)!
     return !headings.some(heading => heading.toLowerCase().replaceAll('/', '').replaceAll(' ', '-') === anchor)
   }
   expect([...allRules.map(({ id }) => id), internalErrorRuleId].filter(isMissing)).toEqual([])
