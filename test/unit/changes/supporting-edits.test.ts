@@ -56,7 +56,7 @@ test.each<readonly [string, Files, Files, string]>([
   ['a keyspace dropped in a .sql file', compose, { 'db/002.sql': 'DROP KEYSPACE shop;\n' }, '(DROP KEYSPACE)'],
   ['a script that only names cqlsh', compose, { 'reset.sh': 'cqlsh -e "DROP KEYSPACE shop"\n' }, 'change/data-dropped'],
   ['a dropped role', compose, { 'schema/002.cql': 'DROP ROLE app;\n' }, '(DROP ROLE) was added'],
-  ['a new project name', compose, { '.env': `${compose['.env']}COMPOSE_PROJECT_NAME=b\n` }, 'COMPOSE_PROJECT_NAME'],
+  ['a new project name', compose, { '.env': `${compose['.env']}COMPOSE_PROJECT_NAME=b\n` }, 'the project as `b`'],
   [
     'a key beside a listed change in a new override',
     compose,
