@@ -52,14 +52,10 @@ export async function expectAssertionsToAgree(editor: Editor, local: readonly st
 
   const [old, now] = [await listFindings(before), await listFindings(after)]
   const isFailed = (finding: string): boolean => finding.startsWith('assertions/failed ')
-  // A failed assertion supersedes the finding about a lost rack, so the cause which that one has hidden shows again.
-  const isUncovered = (finding: string): boolean =>
-    finding.startsWith('topology/racks-fewer-than-factor ') &&
-    old.some(other => other.startsWith('failure/lost-with-one-rack ') && !now.includes(other))
 
   expect(toVerdict(badge)).not.toBe('UNKNOWN')
   const added = now.filter(finding => !old.includes(finding))
-  expect(badge === 'FAIL' ? added.filter(finding => !isFailed(finding) && !isUncovered(finding)) : added).toEqual([])
+  expect(badge === 'FAIL' ? added.filter(finding => !isFailed(finding)) : added).toEqual([])
   if (badge === 'FAIL') expect(now.some(isFailed), editor.read().headline).toBe(true)
   return true
 }

@@ -8,7 +8,12 @@ import {
   sortRulesBySupersession,
 } from '../../../server/src/core/findings/phases/supersession.ts'
 import { noFixes } from '../../../server/src/core/findings/revise-finding.ts'
-import { datacenterEntity, type Entity, nodeSettingEntity } from '../../../server/src/core/model/entity.ts'
+import {
+  datacenterEntity,
+  type Entity,
+  nodeSettingEntity,
+  workloadEntity,
+} from '../../../server/src/core/model/entity.ts'
 import { allRules } from '../../../server/src/core/rules/all-rules.ts'
 import type { Severity } from '../../../server/src/core/rules/rule.ts'
 import { buildSnapshot } from '../../support/check.ts'
@@ -81,6 +86,17 @@ describe('a finding is superseded', () => {
         createFinding('failure/lost-with-one-node', [staging!.keyspaces[0]!, staging!.datacenters[0]!]),
       ),
     ).toHaveLength(2)
+  })
+
+  test('by a hidden finding only if a failed assertion restates that one', () => {
+    const [shop, dc1] = [prod!.keyspaces[0]!, prod!.datacenters[0]!]
+    const use = workloadEntity(shop)
+    const racks = createFinding('topology/racks-fewer-than-factor', [shop, dc1])
+    const lostRack = createFinding('failure/lost-with-one-rack', [shop, dc1], 'warning', [use])
+    const failed = createFinding('assertions/failed', [shop], 'error', [use, dc1])
+
+    expect(listRemaining(racks, lostRack, failed)).toEqual(['assertions/failed'])
+    expect(listRemaining(racks, failed)).toEqual(['topology/racks-fewer-than-factor', 'assertions/failed'])
   })
 
   test('by a loopback warning, but not by a loopback note that only concerns clients', () => {

@@ -23,8 +23,9 @@ const getWeight = (severity: Severity): RuleTier['weight'] =>
   severity === 'error' || severity === 'warning' ? 'major' : 'minor'
 
 /**
- * Removes the findings that a visible finding supersedes. A superseded finding does not supersede others. The running
- * time is linear in the number of findings and their entities, and the result does not depend on their order.
+ * Removes the findings that a visible finding supersedes. A superseded finding supersedes others only if a visible one
+ * restates it. The running time is linear in the number of findings and their entities, and the result does not depend
+ * on their order.
  */
 export function removeSupersededFindings<F extends RawFinding>(
   findings: readonly F[],
@@ -41,18 +42,22 @@ export function findSuperseders<F extends RawFinding>(
 ): ReadonlyMap<F, F> {
   const byRule = groupByRule(findings)
   const superseded = new Map<F, F>()
+  const restated = new Set<F>()
+  const isTold = (finding: F): boolean => !superseded.has(finding) || restated.has(finding)
+
   const rules = [...byRule.keys()].sort().flatMap(id => ruleById.get(id) ?? [])
   for (const { rule, weight, supersededBy } of sortRulesBySupersession(rules)) {
     const candidates = byRule.get(rule.id)?.filter(finding => getWeight(finding.severity) === weight)
     if (!candidates || candidates.length === 0) continue
     for (const supersession of supersededBy) {
       const superseding = selectByPattern(supersession, rule, byRule).flatMap(group =>
-        group.filter(
-          finding => !superseded.has(finding) && isAtLeast(finding.severity, supersession.minSeverity ?? 'hint'),
-        ),
+        group.filter(finding => isTold(finding) && isAtLeast(finding.severity, supersession.minSeverity ?? 'hint')),
       )
-      for (const [finding, superseder] of pairSuperseded(superseding, candidates, supersession, resolver))
-        if (!superseded.has(finding)) superseded.set(finding, superseder)
+      for (const [finding, superseder] of pairSuperseded(superseding, candidates, supersession, resolver)) {
+        if (superseded.has(finding)) continue
+        superseded.set(finding, superseded.get(superseder) ?? superseder)
+        if (supersession.restates) restated.add(finding)
+      }
     }
   }
   return superseded

@@ -48,7 +48,7 @@ export const supersededByMalformedAddress: Supersession = {
 }
 
 /** A failed assertion already names the failure. */
-export const supersededByFailedAssertion: Supersession = { rule: 'assertions/failed', sharing: 'use' }
+export const supersededByFailedAssertion: Supersession = { rule: 'assertions/failed', sharing: 'use', restates: true }
 
 /**
  * A difference between nodes is not the root cause if the value itself or the node's identity in the cluster is wrong.
