@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest'
 import type { PlanStepAction } from '../../server/src/core/plans/procedure.ts'
 import { listUndoActions } from '../../server/src/core/plans/safety/step-actions.ts'
+import { share } from '../support/test-size.ts'
 import { requirePlan } from '../unit/plans/plan-fixtures.ts'
 import { readPrintedSteps } from './interrupted-steps.ts'
 import { parseAction } from './plan-actions.ts'
@@ -16,18 +17,23 @@ import {
   unevenPlans,
 } from './plan-workspaces.ts'
 
-test.each([
+const clusters = [
   ['growing', createGrowingWorkspace, growingPlans],
   ['shrinking', createShrinkingWorkspace, shrinkingPlans],
   ['uneven', createUnevenWorkspace, unevenPlans],
-])('the lab understands every action of the plans for the %s cluster', (_, createWorkspace, plans) => {
-  let state = createWorkspace('5.0.9')
-  for (const [procedure, request] of Object.values<LabPlan>(plans)) {
-    const { steps } = requirePlan(procedure, request, state)
-    for (const action of steps.flatMap(({ actions }) => actions)) expect(() => parseAction(action)).not.toThrow()
-    state = steps.at(-1)!.after
-  }
-})
+] as const
+
+test.each(share(clusters))(
+  'the lab understands every action of the plans for the %s cluster',
+  (_, createWorkspace, plans) => {
+    let state = createWorkspace('5.0.9')
+    for (const [procedure, request] of Object.values<LabPlan>(plans)) {
+      const { steps } = requirePlan(procedure, request, state)
+      for (const action of steps.flatMap(({ actions }) => actions)) expect(() => parseAction(action)).not.toThrow()
+      state = steps.at(-1)!.after
+    }
+  },
+)
 
 test('the lab understands the undo of add-datacenter', () => {
   const { steps } = requirePlan(...growingPlans.addDatacenter, createGrowingWorkspace('5.0.9'))
@@ -36,7 +42,7 @@ test('the lab understands the undo of add-datacenter', () => {
   for (const action of undo) expect(() => parseAction(action)).not.toThrow()
 })
 
-test.each(['3.11.19', '4.1.10', '5.0.9'])('the lab understands the steps that it interrupts on %s', version => {
+test.each(share(['3.11.19', '4.1.10', '5.0.9']))('the lab understands the steps that it interrupts on %s', version => {
   const { join, cleanup, decommission, newDatacenter, rebuild } = readPrintedSteps(version)
   for (const action of [join, cleanup, ...decommission, ...newDatacenter, rebuild])
     expect(() => parseAction(action)).not.toThrow()

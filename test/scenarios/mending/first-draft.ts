@@ -77,6 +77,12 @@ export function spoil(flaws: readonly Flaw[], files: Files = healthy): Files {
   return Object.fromEntries(Object.entries(files).map(([path, text]) => [path, apply(path, text)]))
 }
 
+export const withSettings = (lines: string, version = '5.0'): Files =>
+  spoil([
+    ['cassandra.yaml', /$/, lines],
+    ['foretell.yaml', '5.0', version],
+  ])
+
 export async function mend(
   files: Files,
   ...options: string[]
