@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { createHosts, type Host } from '../../support/copied-hosts.ts'
 import { printOnFixture, runOnFixture } from '../../support/run-fixture.ts'
+import { share } from '../../support/test-size.ts'
 import {
   analyze,
   applyFirstFix,
@@ -113,7 +114,7 @@ describe('with evidence, the line is the cause, and one fix restores it', () => 
 })
 
 describe('with two readings, the help names both, and the bulk fix changes nothing', () => {
-  test.each<[string, Files]>([
+  const drafts: [string, Files][] = [
     ['If db6 is really in another rack, correct its rack= line', setLine(flat, 'db6', 'rack=r1')],
     ['If a node with dc=porto belongs in faro, correct that line', setLine(flat, 'db4', 'dc=porto')],
     [
@@ -121,7 +122,9 @@ describe('with two readings, the help names both, and the bulk fix changes nothi
       { ...flat, 'app/application.conf': writeClient('porto') },
     ],
     ['If db2 is really in another rack', setLine(setLine(flat, 'db2', 'rack=r1'), 'db5', 'rack=r1')],
-  ])('%s', async (reading, files) => {
+  ]
+
+  test.each(share(drafts))('%s', async (reading, files) => {
     const output = await printOnFixture('check', toFixture(files))
     expect(output).toContain(reading)
     expect(output).not.toContain('unfinished-copy')
