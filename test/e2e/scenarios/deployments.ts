@@ -197,10 +197,12 @@ export async function ansibleWorkspace(stage: Stage): Promise<void> {
   await checkKeyboardSimulation(stage, 'lon3')
 }
 
-/** Runs in the folder of `writeUnrelatedProject`. It must be the first scenario, because it counts all servers. */
+/** Runs in the folder of `writeUnrelatedProject`. It counts all servers, so it waits for those of earlier scenarios. */
 export async function unrelatedProject({ editor, folder, step, status, picture }: Stage): Promise<void> {
   const { page, openFile, runCommand, extensions } = editor
   await step('an unrelated project shows nothing and starts no server', async () => {
+    await waitUntil('the end of earlier servers', () => countServers(extensions) === 0)
+
     // The absence proves nothing until the extension is active.
     await runCommand('Developer: Show Running Extensions')
     await page.locator('.runtime-extensions-editor .monaco-list-row', { hasText: 'Foretell' }).waitFor()
@@ -215,7 +217,7 @@ export async function unrelatedProject({ editor, folder, step, status, picture }
   await step('the server starts when a folder with a manifest appears', async () => {
     // The folder arrives in one piece, so the editor reports only the folder.
     writeK8ssandra(`${folder}-later`)
-    renameSync(`${folder}-later`, join(folder, 'db'))
+    renameSync(`${folder}-later`, join(folder, 'manifests'))
     await status('3 nodes')
     await status('HEAD')
     assert.equal(await page.locator(statusItemSelector).count(), 2)
