@@ -86,3 +86,17 @@ test('the context of a patch stops before the value of a variable', () => {
   const change = { before: { path, text }, after: { path, text: text.replace('old', 'new') } }
   expect(printFixesAsUnifiedDiff([change], String)).toContain('@@ -2,2 +2,2 @@\n port: 7000\n-old: 1\n+new: 1\n')
 })
+
+test.each(['cassandra:4.1', 'bitnami/cassandra:4.1'])('%s shows its defaults beside a hidden password', async image => {
+  const environment = `\n      CASSANDRA_KEYSTORE_PASSWORD: ${secret}`
+  const password = 'server_encryption_options.keystore_password'
+  const { output } = await runCommand(
+    ['nodes', '--format', 'json', '--settings', `authenticator,endpoint_snitch,${password}`],
+    [['compose.yaml', compose(environment).replace('cassandra:4.1', image)]],
+  )
+
+  const { settings } = JSON.parse(output).clusters[0].nodes[0]
+  expect(settings.authenticator.value).toMatch(/Authenticator$/)
+  expect(settings.endpoint_snitch.value).toBe('SimpleSnitch')
+  expect(output).not.toContain(secret)
+})

@@ -29,10 +29,14 @@ const listSecretSources = memoize((file: SourceFile): ReadonlySet<string> => {
     const start = isSecretName(text) ? redactLine(text).indexOf('•') : -1
     return start < 0 ? [] : listOrigins(createSpan(file, lineStart + start, lineStart + text.length))
   })
-  // The text of a template has the other settings too, and so has the declaration, from which a plan's values come.
-  const declared = getOriginChain(file.declaration).map(getSpanKey)
+  if (sources.length === 0) return new Set()
+
+  // These fill the other settings too: the text of a template, the declaration, from which a plan's values come, and
+  // the image, which quotes each of its defaults.
+  const providers = file.segments.flatMap(({ origins, kind }) => (kind === 'shipped' ? origins : []))
+  const shared = new Set([file.declaration, ...new Set(providers)].flatMap(getOriginChain).map(getSpanKey))
   const keys = sources.filter(span => !getSpanText(span).includes('\n')).map(getSpanKey)
-  return new Set(keys.filter(key => !declared.includes(key)))
+  return new Set(keys.filter(key => !shared.has(key)))
 })
 
 const isVaultFile = memoize(({ path }: SourceFile) => /(?:^|[._-])(?:vault|secrets?)(?:[._-]|$)/i.test(baseName(path)))
