@@ -48,6 +48,7 @@ export async function withoutFolder({ editor, step, picture, status, whatIf, ver
     await page.locator('.codelens-decoration a', { hasText: 'fails with one node down' }).waitFor()
     await editor.pickMap()
     await whatIf.locator('.keyspace', { hasText: 'carts' }).waitFor()
+    await whatIf.locator('.verdict:not(.pending)', { hasNotText: 'With db1 down' }).waitFor()
   })
   await step('Enter starts a new line after a complete value', async () => {
     await openFile(join(folder, 'wg0.conf'))
